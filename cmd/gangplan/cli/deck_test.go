@@ -3,8 +3,6 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
-	"html"
-	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -13,11 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -30,71 +27,6 @@ func writeBusyTeam(t *testing.T) {
 		log += fmt.Sprintf("j%d,%d,%d,8,%c\n", i, i/5*86400+i%5*60, 7200+i%7*300, "aaaab"[i%5])
 	}
 	write(t, "log.csv", log)
-}
-
-// panelsOf returns those of all pages that plot would write for some cells.
-func panelsOf(t *testing.T, kind, folder string, where ...string) (panels []figure.Panel) {
-	t.Helper()
-	found, err := plots.Find(kind)
-	if err != nil {
-		t.Fatal(err)
-	}
-	cmd := &cobra.Command{}
-	cmd.SetContext(t.Context())
-	cmd.SetErr(io.Discard)
-
-	pages, err := (&plotFlags{options: plots.Options{Where: where}}).draw(cmd, found, []string{folder})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, page := range pages {
-		panels = append(panels, page.Panels...)
-	}
-	return panels
-}
-
-// teamWaitsIn returns the bars of the first panel of times that has the teams' names, or follows the one with them.
-func teamWaitsIn(panels []figure.Panel) [][]float64 {
-	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && strings.HasPrefix(p.Bars.Categories[0]+" ", "a ") })
-	if at < 0 {
-		return nil
-	}
-	if panels[at].X.Scale != figure.Seconds {
-		at++
-	}
-	return lists.Map(panels[at].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
-}
-
-func TestTheTeamsAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
-	const quotas = "--nodes 4x8 --quotas a=8,b=24 --policy kueue "
-	t.Chdir(t.TempDir())
-	writeBusyTeam(t)
-
-	for name, c := range map[string]struct {
-		flags string
-		cells []string // today's first
-	}{
-		"choice": {quotas + "--vary borrowing=off,on --vary demand=1,2 --vary nodes=4,5",
-			[]string{"borrowing=off demand=1 nodes=4", "borrowing=on demand=1 nodes=4"}},
-		"what-if": {quotas + "--vary demand=1,1.5,2", []string{"demand=1", "demand=2"}},
-		"size":    {"--nodes 2x8 --quotas none --policy kueue --vary nodes=2,3,5,6 --target p95<=10m", []string{"nodes=2", "nodes=5"}},
-	} {
-		gangplan(t, exitOK, words("sweep log.csv --replays 1 --steps=false --plots=false --out "+name+" "+c.flags)...)
-
-		var waits [][]float64
-		for _, cell := range c.cells {
-			waits = append(waits, teamWaitsIn(panelsOf(t, "tenants", name, strings.Fields(cell)...))...)
-		}
-
-		pages, err := pagesOf(t, plots.ReviewKind, name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		deck := pages[len(pages)-2].Panels // the appendix ends with the teams, and then the assumptions
-		if got := teamWaitsIn(deck); len(got) != len(c.cells) || !reflect.DeepEqual(got, waits) {
-			t.Errorf("%s: the teams wait %v, want %v as in %q", name, got, waits, c.cells)
-		}
-	}
 }
 
 func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
@@ -157,7 +89,7 @@ func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, chart := pages[0], pages[slices.IndexFunc(pages, isOfAppendix)]
+	first, chart := pages[0], pages[0]
 	if !strings.Contains(brief, "> "+first.Title) {
 		t.Errorf("title = %q, want the headline of\n%s", first.Title, brief)
 	}
@@ -184,23 +116,23 @@ func TestSeveralFoldersOfOneLogMakeOneDeck(t *testing.T) {
 	for folder, axis := range map[string]string{"failures": "mtbf=none,20d", "cap": "maxTime=none,90d", "same": "maxTime=none,90d"} {
 		gangplan(t, exitOK, words("sweep "+site+"--plots=false --vary "+axis+" --out "+folder)...)
 	}
-	deck := func(folders ...string) (story, appendix []*figure.Chart) {
-		pages, err := pagesOf(t, plots.ReviewKind, folders...)
-		if err != nil {
-			t.Fatal(err)
+	titles := func(folders ...string) (own, further []string) {
+		for _, s := range slidesOf(t, folders...) {
+			if s.Kind == deck.FurtherSlide {
+				further = append(further, s.Title)
+			} else {
+				own = append(own, s.Title)
+			}
 		}
-		at := slices.IndexFunc(pages, isOfAppendix)
-		return pages[:at], pages[at:]
+		return own, further
 	}
 
-	story, appendix := deck("failures", "plan", "plan/")
-	ofPlan, appendixOfPlan := deck("plan")
-	if !reflect.DeepEqual(lists.Map(story, titleOf), lists.Map(ofPlan, titleOf)) || len(appendix) <= len(appendixOfPlan) {
-		t.Errorf("the story is %q, want that of the plan with a longer appendix", lists.Map(story, titleOf))
+	own, further := titles("failures", "plan", "plan/")
+	if ofPlan, _ := titles("plan"); !slices.Equal(own, ofPlan) || len(further) != 1 {
+		t.Errorf("the deck has %q and %q, want the plan's slides and the sweep's chart", own, further)
 	}
-	_, alone := deck("cap")
-	if _, twice := deck("cap", "same"); len(twice) != len(alone) {
-		t.Errorf("two equal sweeps have %d pages of appendix, and one has %d", len(twice), len(alone))
+	if _, repeated := titles("cap", "same"); repeated != nil {
+		t.Errorf("an equal sweep adds the slides %q", repeated)
 	}
 
 	first, _ := gangplan(t, exitOK, words("report plan failures cap -o -")...)
@@ -228,41 +160,6 @@ func TestTheChangesOfASweepRepeatItsRecommendedCell(t *testing.T) {
 		}
 	}
 	expectCommand(t, "run -f sizes/cells/"+s.Cells[0].ID+" --changes packign", exitUsage, "packing")
-}
-
-func isOfAppendix(page *figure.Chart) bool { return strings.HasPrefix(page.Subtitle, "Appendix.") }
-
-func titleOf(page *figure.Chart) string { return page.Title }
-
-func TestOnePlanGivesSevenShortSlidesAndTheirPage(t *testing.T) {
-	const slides, mostOfTitle, mostBeside = 7, 16, 40
-	const mostOfChances = 35 // on the first slide, beside its conditions
-	if testing.Short() {
-		t.Skip("plans a month")
-	}
-	gangplan(t, exitOK, words("plan "+inFolderWithSample(t)+" --policy kueue --target p95<=6h --price 2.50 --out plan")...)
-	pages, err := pagesOf(t, plots.ReviewKind, "plan")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if got := slices.IndexFunc(pages, isOfAppendix); got != slides {
-		t.Fatalf("the story has %d slides, want %d", got, slides)
-	}
-
-	report := html.UnescapeString(reportedPage(t, "plan"))
-	for i, page := range pages[:slides] {
-		expectReadable(t, page)
-		most := mostBeside
-		if i == 0 {
-			most += mostOfChances
-		}
-		if len(strings.Fields(page.Title)) > mostOfTitle || len(strings.Fields(page.Subtitle+" "+page.Caption)) > most {
-			t.Errorf("too many words: %q, %q and %q", page.Title, page.Subtitle, page.Caption)
-		}
-		if !strings.Contains(report, ">"+page.Title+"</h") {
-			t.Errorf("the page lacks the section %q", page.Title)
-		}
-	}
 }
 
 func TestAResultStoresTheLookBackOfTraceInspect(t *testing.T) {

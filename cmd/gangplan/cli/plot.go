@@ -13,10 +13,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -37,14 +40,16 @@ func newPlot() *cobra.Command {
 		Short: "How do I get charts or slides of a stored result?",
 		Long: `Draw a result. RUN is a run directory, a folder of runs, or what sweep, plan, size or advise
 wrote with --out. The last three have only the kinds review and answer, which is their default.
-The extension of FILE selects the format: svg, png or pdf. A review is always a PDF, and
-takes several folders of one log, such as a plan and two sweeps.
+The extension of FILE selects the format: svg, png or pdf. A review is a PDF or, with the
+extension md, Markdown with its charts in a folder beside it, which pandoc turns into PowerPoint.
+A review takes several folders of one log, such as a plan and two sweeps.
 Equal results give equal bytes.
 
 Kinds:
 ` + kindList(),
 		Example: `  gangplan run -f scenario.yaml --out runs
   gangplan plot runs --kind review -o review.pdf
+  gangplan plot runs --kind review -o review.md && pandoc review.md -o review.pptx
   gangplan plot runs -o summary.png
   gangplan plot runs --kind answer -o slide.png
   gangplan plot plan -o slide.pdf
@@ -62,7 +67,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.kind, "kind", plots.DefaultKind, "kind of plot; see --list")
 	flags.BoolVar(&f.list, "list", false, "list the kinds")
 	flags.StringVarP(&f.out, "output", "o", "", "file to write; - is standard output")
-	flags.StringVar(&f.format, "format", "", "svg, png or pdf; default from the file extension")
+	flags.StringVar(&f.format, "format", "", "svg, png or pdf, or md for a review; default from the file extension")
 	flags.StringVar(&f.title, "title", "", "replace the title")
 	flags.StringVar(&f.size, "size", "", "width x height in inches, such as 8x4.5")
 	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size), queue, tenant or model (of GPU)")
@@ -73,7 +78,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.options.Y, "y", "", "second axis of a sweep")
 	flags.StringArrayVar(&f.options.Where, "where", nil, "axis=value: only these cells of a sweep; may be repeated")
 	flags.Float64Var(&f.options.Cost, "cost-per-gpu-hour", 0, "plot cost at this price instead of GPUs")
-	for flag, words := range map[string][]string{"kind": plots.Names(), "format": figure.Formats(), "by": plots.Groupings(), "metric": study.MetricNames()} {
+	for flag, words := range map[string][]string{"kind": plots.Names(), "format": append(figure.Formats(), editableFormat), "by": plots.Groupings(), "metric": study.MetricNames()} {
 		cobra.CheckErr(cmd.RegisterFlagCompletionFunc(flag, complete(words)))
 	}
 }
@@ -100,6 +105,9 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	if err := f.setTarget(); err != nil {
 		return err
+	}
+	if format == editableFormat {
+		return f.writeMarkdown(cmd, kind, args)
 	}
 	pages, err := f.draw(cmd, kind, args)
 	if err != nil {
@@ -159,8 +167,8 @@ func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (
 	return []*figure.Chart{slide.Alone()}, nil
 }
 
-// chartsOfPage takes them from the page of some results, so that both have the same finding.
-func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.Options) ([]*figure.Chart, error) {
+// pageForCharts returns the page of some results, from which the kinds answer and review take their charts.
+func pageForCharts(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.Options) (*htmlreport.Page, error) {
 	for _, path := range paths {
 		switch {
 		case o.Metric != "" && !sweep.Is(path):
@@ -172,12 +180,17 @@ func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.
 		}
 	}
 
-	page, err := (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric)}).page(cmd, paths, true)
+	return (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric)}).page(cmd, paths, true)
+}
+
+// chartsOfPage takes them from the page of some results, so that both have the same finding.
+func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.Options) ([]*figure.Chart, error) {
+	page, err := pageForCharts(cmd, kind, paths, o)
 	if err != nil {
 		return nil, err
 	}
 	if kind.Name == plots.ReviewKind {
-		return page.Deck(), nil
+		return lists.Map(page.Slides(), (*deck.Slide).Page), nil
 	}
 	if chart := page.FirstChart(); chart != nil {
 		return []*figure.Chart{chart}, nil
@@ -244,15 +257,21 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 	if len(args) == 0 {
 		return nil, "", fmt.Errorf("plot: expected run directories, a folder of them, or the folder of a sweep, a plan or a size")
 	}
-	if format := cmp.Or(f.format, strings.TrimPrefix(filepath.Ext(f.out), ".")); kind.Name == plots.ReviewKind && format != deckFormat {
-		return nil, "", errors.New("plot: --kind review writes several pages, which only a PDF holds: expected -o FILE.pdf, or -o - --format pdf")
+	switch format := cmp.Or(f.format, strings.TrimPrefix(filepath.Ext(f.out), ".")); {
+	case kind.Name == plots.ReviewKind && format == editableFormat:
+		return kind, format, f.checkMarkdown()
+	case kind.Name == plots.ReviewKind && format != deckFormat:
+		return nil, "", errors.New("plot: --kind review writes several slides: expected -o FILE.pdf, or -o - --format pdf. " +
+			"For PowerPoint, give -o FILE.md, and then run `pandoc FILE.md -o FILE.pptx`")
+	case format == editableFormat:
+		return nil, "", errors.New("plot: only a deck can be written as Markdown: add --kind review")
 	}
 	format, err := f.chosenFormat()
 	return kind, format, err
 }
 
-// deckFormat is the only one that holds several pages.
-const deckFormat = "pdf"
+// The formats that hold several slides.
+const deckFormat, editableFormat = "pdf", string(staging.Markdown)
 
 // chosenFormat returns --format, or else the file's extension.
 func (f *plotFlags) chosenFormat() (string, error) {

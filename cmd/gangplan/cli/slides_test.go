@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/dev/svgtext"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/spf13/cobra"
@@ -133,8 +134,8 @@ func TestAReviewIsOnePDFOfEqualBytes(t *testing.T) {
 	var decks []string
 	for _, folder := range []string{"first", "second"} {
 		gangplan(t, exitOK, words("run docs/guides/log.csv --nodes 4x8 --policy per-pod,gang --replays 2 --out "+folder)...)
-		deck, _ := gangplan(t, exitOK, "plot", folder, "--kind", "review", "-o", "-", "--format", "pdf")
-		decks = append(decks, deck)
+		pdf, _ := gangplan(t, exitOK, "plot", folder, "--kind", "review", "-o", "-", "--format", "pdf")
+		decks = append(decks, pdf)
 	}
 	if decks[0] != decks[1] {
 		t.Error("equal runs give other decks")
@@ -150,7 +151,6 @@ func TestAReviewIsOnePDFOfEqualBytes(t *testing.T) {
 
 // The runs do not store this caveat, which is a warning of their scenario.
 func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
-	const caveat = "gangplan simulated the log's queues without quotas."
 	t.Chdir(t.TempDir())
 	log := "id,queue,submit_seconds,duration_seconds,gpus\n1,a,0,3600,8\n2,b,60,3600,8\n3,a,7200,3600,8\n"
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
@@ -158,13 +158,9 @@ func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
 	}
 	gangplan(t, exitOK, words("run jobs.csv --nodes 1x8 --policy per-pod,gang --replays 1 --out runs")...)
 
-	pages, err := pagesOf(t, plots.ReviewKind, "runs")
-	if err != nil {
-		t.Fatal(err)
-	}
-	notes := pages[len(pages)-1].Table.Notes
-	if !slices.ContainsFunc(notes, func(n figure.Note) bool { return n.Text == caveat }) {
-		t.Errorf("last page = %q, want %q on it", notes, caveat)
+	notes := slideOf(slidesOf(t, "runs"), deck.AssumptionsSlide).Table.Notes
+	if !slices.ContainsFunc(notes, func(n figure.Note) bool { return strings.Contains(n.Text, "queues") }) {
+		t.Errorf("appendix = %q, want the caveat on the queues in it", notes)
 	}
 }
 

@@ -74,12 +74,15 @@ func linesWith(output, mark string) string {
 	return strings.Join(lists.Filter(strings.Split(output, "\n"), func(line string) bool { return strings.Contains(line, mark) }), "\n")
 }
 
-// adviceOfDeck returns the first title, and the cells of the bold rows.
+// adviceOfDeck returns the first title, and the figures of the first slide with the cells of the bold rows.
 func adviceOfDeck(t *testing.T, folder string) (title, cells string) {
 	t.Helper()
 	pages, err := pagesOf(t, plots.ReviewKind, folder)
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, tile := range pages[0].Tiles {
+		cells += tile.Value + "\n"
 	}
 	for _, page := range pages {
 		if page.Table == nil {

@@ -20,6 +20,8 @@ const (
 	HTML  Format = "html"
 	JUnit Format = "junit"
 	Trace Format = "trace" // never recognised: it may be the only copy of a log
+
+	Markdown Format = "md"
 )
 
 // The formats of files that gangplan names, identified by name or suffix.

@@ -32,7 +32,7 @@ func (f Format) stamp(data []byte, by Command) []byte {
 			data = append(data, '\n') // or else the stamp would become a part of the last value
 		}
 		at = len(data)
-	case patches, undo, changes, quotas, helmCheck, HTML:
+	case patches, undo, changes, quotas, helmCheck, HTML, Markdown:
 		at = len(data)
 	case SVG:
 		at = bytes.LastIndex(data, []byte("</svg>"))
@@ -56,7 +56,7 @@ func (f Format) comment(checksum string, by Command) []byte {
 	switch f {
 	case scenario, patches, undo, changes, quotas, helmCheck:
 		return []byte("# " + text + "\n")
-	case SVG, HTML:
+	case SVG, HTML, Markdown:
 		return []byte("<!-- " + text + " -->\n")
 	case PDF:
 		return []byte("% " + text + "\n")

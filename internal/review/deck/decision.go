@@ -1,190 +1,114 @@
 package deck
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // This file has the first slide of a review.
 
-// mostWordsBeside is what a slide may say beside its title and its chart or table.
-const mostWordsBeside = 40
+// mostWordsBeside is the length up to which the first slide adds further figures of the headline. It always has the first figures,
+// and each sentence without which its title would mislead.
+const mostWordsBeside = 55
 
 func wordCount(texts ...string) int { return len(strings.Fields(strings.Join(texts, " "))) }
 
-// decision has the headline's first sentence, three large figures, and the sentences without which those would mislead.
-func (r Result) decision() *Section {
+// decision has the headline, up to three large figures, and the chart that bears them out.
+func (r Result) decision() *Slide {
 	parts := r.Answer.ForSlides().Slide(plots.PremiseCodes...)
-	subject := demand.WithoutDetails(r.Answer.Brief.Subject)
+	s := &Slide{Kind: AnswerSlide, Title: r.subject(), Tiles: r.Tiles(), Chart: r.FirstChart(), Foot: r.subject()}
+	if s.Chart == nil {
+		s.Table = tableOf(r.briefTable())
+	} else {
+		s.Foot = r.footOf(s.Chart)
+	}
+	s.Terms = r.termsOfFirst(s)
 	if parts.Headline == nil {
-		return &Section{Title: subject, Table: &figure.Table{Tiles: r.tiles()}}
+		return s
 	}
 
-	conditions := []string{parts.Mismatch}
-	var chances, figures []string
-	for _, sentence := range parts.Headline[1:] {
-		switch {
-		case sentence.IsChance:
-			chances = append(chances, sentence.Text)
-		case sentence.Qualifies:
-			conditions = append(conditions, sentence.Text)
-		default:
-			figures = append(figures, sentence.Text)
-		}
+	words, premises, _ := r.divideHeadline(parts)
+	words = append(words, r.onCause(), parts.Mismatch)
+	if s.Chart != nil {
+		words = append(words, s.Chart.Reservations()...)
 	}
-	conditions = lists.Filter(conditions, func(sentence string) bool { return sentence != "" })
-
-	s := &Section{Title: parts.Headline[0].Text, Words: withinWords(conditions), Table: &figure.Table{Tiles: r.tiles()}}
-	if r.Answer.Result().Ruling.Kind == answer.CannotTell || len(s.Table.Tiles) < 2 { // the figures are then the reason
-		s.Words = withinWords(slices.Concat(figures[:min(1, len(figures))], conditions))
-	}
-	s.Words = plots.JoinSentences(append(chances, s.Words)...)
-	if wordCount(s.Words, subject) <= mostWordsBeside {
-		s.Foot = subject
-	}
+	s.Title, s.Words, s.Foot = parts.Headline[0].Text, plots.JoinSentences(words...), plots.JoinSentences(append(premises, s.Foot)...)
 	return s
 }
 
-// withinWords keeps the sentences that a slide has room for, and says where the others are.
-func withinWords(all []string) string {
-	const pointer = "The appendix has %s."
-	if wordCount(all...) <= mostWordsBeside {
-		return plots.JoinSentences(all...)
-	}
-
-	var kept []string
-	for _, sentence := range all {
-		if wordCount(append(slices.Clip(kept), sentence, pointer, "further conditions")...) <= mostWordsBeside {
-			kept = append(kept, sentence)
+// divideHeadline returns the sentences after the title that the first slide has under its title, those that it has in its foot, and
+// those that it leaves to the appendix.
+func (r Result) divideHeadline(parts *answer.Slide) (words, premises, omitted []string) {
+	rest := parts.Headline[min(1, len(parts.Headline)):]
+	isNeeded := func(s answer.SlideSentence) bool { return s.Qualifies || s.IsGain }
+	count := wordCount(r.onCause(), parts.Mismatch)
+	for _, sentence := range rest {
+		if isNeeded(sentence) && !sentence.IsPremise {
+			count += wordCount(sentence.Text)
 		}
 	}
-	return plots.JoinSentences(plots.JoinSentences(kept...), fmt.Sprintf(pointer, text.Count(len(all)-len(kept), "further condition")))
+
+	for _, sentence := range rest {
+		if !isNeeded(sentence) {
+			count += wordCount(sentence.Text)
+		}
+		switch {
+		case sentence.IsPremise:
+			premises = append(premises, sentence.Text)
+		case isNeeded(sentence) || count <= mostWordsBeside:
+			words = append(words, sentence.Text)
+		default:
+			omitted = append(omitted, sentence.Text)
+		}
+	}
+	return words, premises, omitted
 }
 
-// tiles set the row of the decision against the base of the answer. They speak of a change only if that base is today's.
-func (r Result) tiles() []figure.Tile {
-	result := r.Answer.Result()
-	if r.Tiles != nil {
-		return r.Tiles
-	}
-	base := lists.Find(result.Rows, func(row *answer.Row) bool { return row.IsBase })
-	after := decidedRow(result)
-	if base == nil {
-		base, after = after, nil
-	}
-	if base == nil && len(result.Rows) == 1 { // of several, none would stand for the headline
-		base = &result.Rows[0]
-	}
-	if base == nil {
-		return nil
+// FirstChart returns the chart that shows the headline, or nil if there is none.
+func (r Result) FirstChart() *plots.Chart {
+	var own *plots.Chart
+	if len(r.Charts) > 0 {
+		own = r.Charts[0]
 	}
 
-	m := r.measure(result.Rows)
-	tiles := []figure.Tile{{Label: m.title, Value: m.text(*base), Note: base.Name}}
-	if after == nil || after.IsBase {
-		return tiles
+	switch {
+	case own != nil && own.MustLead:
+		return own
+	case r.causeLeads():
+		return r.waitingChart()
+	case r.teamsLead():
+		return r.gainsChart()
 	}
-	label := m.title + " after the change"
-	if base.IsRival {
-		label = m.title + " as advised"
-	}
-	tiles = append(tiles, figure.Tile{Label: label, Value: m.text(*after), Note: after.Name})
-
-	idleBefore, idleAfter := base.Means.Known(metrics.MeanIdleKey), after.Means.Known(metrics.MeanIdleKey)
-	switch toBuy := result.Ruling.NodesToBuy; {
-	case after.AddedCost != nil:
-		tiles = append(tiles, figure.Tile{Label: AddedCostLabel, Value: tableprint.Money(*after.AddedCost, r.Currency)})
-	case toBuy != nil:
-		tiles = append(tiles, figure.Tile{Label: "nodes to buy", Value: strconv.Itoa(*toBuy)})
-	case idleBefore != nil && idleAfter != nil:
-		note := "against " + text.Number(*idleBefore, 0)
-		tiles = append(tiles, figure.Tile{Label: "GPU-hours idle while jobs wait", Value: text.Number(*idleAfter, 0), Note: note})
-	}
-	return tiles
+	return own
 }
 
-// AddedCostLabel names the monthly cost of a purchase, on a tile and above a column.
-const AddedCostLabel = "added cost a month"
-
-// decidedRow returns the advised row, or that of a what-if, or nil.
-func decidedRow(result answer.Result) *answer.Row {
-	isOfWhatIf := func(row *answer.Row) bool { return result.Ruling.Kind == answer.Effect && !row.IsBase && !row.IsDetail }
-	return cmp.Or(answer.AdvisedRow(result.Rows, result.Ruling), lists.Find(result.Rows, isOfWhatIf))
+// causeLeads reports whether the first slide shows why jobs waited, because that keeps the answer from deciding.
+func (r Result) causeLeads() bool {
+	isUndecided := r.Answer.Lead() == answer.CauseLeads && r.ruling().Kind == answer.CannotTell
+	return isUndecided && answer.WaitingParts(r.Answer.Brief.Check) != nil && !r.ownChartMustLead()
 }
 
-// A measure is the figure by which a review compares rows.
-type measure struct {
-	title string
-	of    func(answer.Row) *figure.Range // nil for a row that lacks it
-
-	isDeciding bool // it is the rows' Deciding figure
+// teamsLead reports whether the first slide shows what a what-if does to each team.
+func (r Result) teamsLead() bool {
+	teams := r.Answer.Brief.Teams
+	return r.ruling().Kind == answer.Effect && teams != nil && teams.IsOfWhatIf && !r.ownChartMustLead()
 }
 
-// measure returns the expected value of the first target if some row has one, and else the figure by which the headline compares.
-func (r Result) measure(rows []answer.Row) measure {
-	if target := r.target(); target != nil && slices.ContainsFunc(rows, func(row answer.Row) bool { return row.ExpectedWait != nil }) {
-		return measure{title: metrics.Title(target.Metric), of: expectedWaitOf}
-	}
-	if len(rows) > 0 && rows[0].Deciding != nil {
-		return measure{title: rows[0].Deciding.Title, of: decidingOf, isDeciding: true}
-	}
-	return measure{title: metrics.Title(metrics.WorkDelay), of: workDelayOf}
-}
+func (r Result) ownChartMustLead() bool { return len(r.Charts) > 0 && r.Charts[0].MustLead }
 
-// target returns the first, or nil.
-func (r Result) target() *size.Target {
-	targets := r.targets()
-	if len(targets) == 0 {
-		return nil
+// onCause says why the logged jobs waited if the answer is a change or a purchase, and where to look if the log does not show why.
+// Otherwise it returns "".
+func (r Result) onCause() string {
+	if r.causeLeads() && answer.RestLeads(r.Answer.Brief.Check) {
+		return "Look for what a log cannot show, such as limits, dependencies or nodes out of service."
 	}
-	return &targets[0]
-}
-
-func expectedWaitOf(row answer.Row) *figure.Range {
-	if row.ExpectedWait == nil {
-		return nil
+	parts := answer.WaitingParts(r.Answer.Brief.Check)
+	acts := slices.Contains([]answer.Kind{answer.MakeChanges, answer.Buy, answer.ChangeAndBuy}, r.ruling().Kind)
+	if parts == nil || !acts || r.Answer.Lead() != answer.DecisionLeads || r.schedule() != nil || r.whatIf() != nil {
+		return ""
 	}
-	return &figure.Range{Low: row.ExpectedWait.Low, High: row.ExpectedWait.High}
-}
-
-func workDelayOf(row answer.Row) *figure.Range {
-	seconds := row.Means.Known(metrics.MeanWorkDelayKey)
-	if seconds == nil {
-		return nil
-	}
-	return &figure.Range{Low: *seconds, High: *seconds}
-}
-
-func decidingOf(row answer.Row) *figure.Range {
-	if row.Deciding == nil {
-		return nil
-	}
-	return &figure.Range{Low: row.Deciding.Value, High: row.Deciding.Value}
-}
-
-func (m measure) text(row answer.Row) string {
-	r := m.of(row)
-	if r == nil {
-		return tableprint.None
-	}
-	if m.isDeciding {
-		return row.Deciding.Text
-	}
-	if row.MeanDecides && row.ExpectedWait != nil {
-		return tableprint.Rounded(row.ExpectedWait.Expected)
-	}
-	return text.Span([]float64{r.Low, r.High}, tableprint.Rounded)
+	return waitingSentence(parts[0])
 }

@@ -1,12 +1,14 @@
 package deck
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -22,111 +24,120 @@ const deckWidth, deckHeight = 40.0 / 3, 7.5
 type Result struct {
 	Folder string // tells it from the others of a review
 	Answer *answer.Answer
-	First  *plots.Chart // shows the headline; may be nil
-	Others []*plots.Chart
+	Charts []*plots.Chart // all have data; the first shows the command's own decision
 
 	Facts
 }
 
 // Facts are those of a result that its answer lacks. Each may be zero.
 type Facts struct {
-	LookBack    *lookback.Stored
-	Plan        *plan.Plan
-	Tiles       []figure.Tile // in place of those of its rows
-	DemandSizes []sweep.DemandSize
-	Currency    string
+	Log      *metrics.Log
+	LookBack *lookback.Stored
+	Plan     *plan.Plan
+	Sweep    *sweep.Review
+	Effect   *ranking.Effect
+	Currency string
 
 	Targets       []string // as --target takes them
 	GuessesModels bool     // its jobs train models that the log does not name
+	IsNewCluster  bool     // so it has no today, and nothing to change
 }
 
 // A Review is one or more results on one site. The first leads: it alone gives the decision, the target, today's figures and the
 // assumptions. The others add options and charts.
 type Review []Result
 
-// A Section is one step of a review's story, which a deck has as a slide and a page under a heading.
-type Section struct {
-	Title string       // one sentence
-	Words string       // continue the title
-	Chart *plots.Chart // may be nil
-	Table *figure.Table
-	Foot  string // says where the figures come from
+// A Kind says which question a slide answers.
+type Kind string
+
+// The kinds, in the order of a deck.
+const (
+	AnswerSlide      Kind = "answer"
+	OptionsSlide     Kind = "options"
+	SideEffectsSlide Kind = "side-effects" // of a grid, whose first slide has no room for them
+	GainsSlide       Kind = "gains"
+	PeriodSlide      Kind = "period"
+	TeamsSlide       Kind = "teams"
+	CausesSlide      Kind = "causes"
+	StepsSlide       Kind = "steps"
+	TrustSlide       Kind = "trust"
+	FurtherSlide     Kind = "further" // has the chart of a folder that does not lead
+	AssumptionsSlide Kind = "assumptions"
+	TermsSlide       Kind = "terms"
+)
+
+// A Slide is one step of a review. A page shows it under a heading.
+type Slide struct {
+	Kind  Kind
+	Title string        // one sentence
+	Words string        // continue the title
+	Tiles []figure.Tile // up to three figures
+	Chart *plots.Chart  // may be nil
+	Table *figure.Table // may be nil
+	Terms string        // explains the words of the slide
+	Foot  string        // says where the figures come from
 }
 
-// Slide lays a section out as a page of a deck.
-func (s *Section) Slide() *figure.Chart {
+// Page lays a slide out.
+func (s *Slide) Page() *figure.Chart {
 	page := &figure.Chart{}
 	if s.Chart != nil {
 		*page = s.Chart.Chart
 	}
 	page.Title, page.Subtitle, page.Caption = s.Title, s.Words, s.Foot
-	page.Table = s.Table
+	page.Table, page.Tiles, page.Footnotes = s.Table, s.Tiles, []string{s.Terms}
 	page.Width, page.Height = deckWidth, deckHeight
 	return page
 }
 
-// Deck returns the decision, the rest of the story, and the appendix.
-func (all Review) Deck() []*figure.Chart {
+// Slides returns the whole deck.
+func (all Review) Slides() []*Slide {
+	story := all.Story()
+	return slices.Concat(story, all[0].assumptions(), all[0].terms(story))
+}
+
+// Story returns the slides before the appendix. The first is the answer.
+func (all Review) Story() []*Slide {
 	lead := all[0]
-	sections := slices.Concat([]*Section{lead.decision()}, all.Story())
-	for _, c := range all.Appendix() {
-		sections = append(sections, &Section{Title: c.Title, Words: plots.JoinSentences("Appendix.", c.Subtitle), Chart: c, Foot: c.Caption})
+	first := lead.decision()
+	slides := []*Slide{
+		first, all.options(first), lead.sideEffects(), lead.gains(), lead.period(), lead.teams(), lead.causes(), all.steps(), lead.trust(),
 	}
-	return append(lists.Map(sections, (*Section).Slide), groundsPages(lead.Answer.ForSlides())...)
-}
+	slides = lists.Filter(slides, func(s *Slide) bool { return s != nil })
 
-// Story returns the sections after the decision for which there is data.
-func (all Review) Story() []*Section {
-	lead := all[0]
-	sections := []*Section{lead.period(), lead.teams(), lead.causes(), all.options(), all.steps(), lead.trust()}
-	return lists.Filter(sections, func(s *Section) bool { return s != nil })
-}
-
-// Appendix has each chart once that the story lacks. Their titles name their questions, and no other headline.
-func (all Review) Appendix() (charts []*plots.Chart) {
-	for i, r := range all {
-		for _, c := range r.charts() {
-			isOfSite := c.Topic == plots.OnTeams || c.Topic == plots.OnDemand // the lead has told those
-			if !isInAppendix(c, r) || i > 0 && isOfSite {
-				continue
-			}
-			own := *c
-			if i > 0 {
-				own.Subtitle = plots.JoinSentences("From "+r.Folder+".", all[0].differenceOf(r))
-			}
-			own.Caption = plots.JoinSentences(c.Basis, plots.JoinSentences(c.Remarks...), plots.JoinSentences(c.Terms...))
-			if !slices.ContainsFunc(charts, own.DrawsSameAs) {
-				charts = append(charts, &own)
-			}
+	for _, r := range all[1:] {
+		c := r.FirstChart()
+		isDrawn := func(s *Slide) bool { return s.Chart != nil && s.Chart.DrawsSameAs(c) }
+		if c != nil && !slices.ContainsFunc(slides, isDrawn) { // its title names its question, so that the deck has one decision
+			words := plots.JoinSentences("This chart is from "+r.Folder+".", lead.differenceOf(r))
+			slides = append(slides, &Slide{Kind: FurtherSlide, Title: c.Title, Words: words, Chart: c, Foot: r.footOf(c)})
 		}
 	}
-	return charts
+	return slides
 }
 
-func (r Result) charts() []*plots.Chart {
-	charts := lists.Filter(append([]*plots.Chart{r.First}, r.Others...), (*plots.Chart).HasData)
-	slices.SortStableFunc(charts, func(a, b *plots.Chart) int { return cmp.Compare(a.Topic, b.Topic) })
-	return charts
-}
-
-// isInAppendix reports whether a chart of a result gets a page in the appendix. It gets none if a section replaces it, or if it
-// has nothing to show.
-func isInAppendix(c *plots.Chart, r Result) bool {
-	switch c.Topic {
-	case plots.OnSideEffects:
-		isSecondGrid := c.Panels[0].Heat != nil
-		return c == r.First || !c.LacksFinding && !isSecondGrid && (r.First == nil || !r.First.HasSideEffects)
-	case plots.OnTeams:
-		return c.ShowsChange
-	case plots.OnDemand:
-		return c == r.First && r.LookBack == nil
+// chartOn returns the first chart that has a topic, or nil.
+func (r Result) chartOn(topic plots.Topic) *plots.Chart {
+	at := slices.IndexFunc(r.Charts, func(c *plots.Chart) bool { return c.Topic == topic })
+	if at < 0 {
+		return nil
 	}
-	return c.Topic == plots.OnAnswer
+	return r.Charts[at]
 }
+
+// subject names the log, the period and the cluster of the simulated figures.
+func (r Result) subject() string { return demand.WithoutDetails(r.Answer.Brief.Subject) }
+
+// footOf says what a chart shows, and of which jobs.
+func (r Result) footOf(c *plots.Chart) string {
+	return plots.JoinSentences(slices.Concat(c.Remarks, c.Terms, []string{r.subject(), c.Basis})...)
+}
+
+func (r Result) ruling() answer.Ruling { return r.Answer.Result().Ruling }
 
 // differenceOf names the first premise that another result does not share with the lead, or is "".
 func (r Result) differenceOf(other Result) string {
-	const unlike = "Its figures are not among the options, as "
+	const unlike = "Its figures are not among the options, because "
 	switch {
 	case other.GuessesModels != r.GuessesModels:
 		return unlike + "only one of the two folders guesses training models."

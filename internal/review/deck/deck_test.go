@@ -1,6 +1,8 @@
 package deck
 
 import (
+	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -39,17 +41,12 @@ func resultWithRows(folder string, count int, changes ...string) Result {
 		b.Rows = append(b.Rows, answer.Row{Name: folder + sprint(i), Policy: "gang", Nodes: 8, IsBase: i == 0, ExpectedWait: &answer.Range{Low: wait, High: wait}})
 	}
 	b.Rows[count-1].Advised, b.Rows[count-1].Changes = true, changes
-	return Result{Folder: folder, Answer: &answer.Answer{Brief: b}, Facts: Facts{LookBack: madeUpLookBack(3, 3), Targets: []string{"p95<=1h"}}}
-}
-
-func TestTheOptionsBeginWithTodayAndKeepTheAdvisedRow(t *testing.T) {
-	table := Review{resultWithRows("plan", 9, "borrowing")}.options().Table
-	if len(table.Rows) != mostOptions || table.Rows[0][0] != "plan0" || !slices.Equal(table.Bold, []int{5}) || table.Rows[5][0] != "plan8" {
-		t.Errorf("rows = %q with %v in bold, want six from today's to the advised one", table.Rows, table.Bold)
+	b.Table.Headings = []string{""}
+	for _, row := range b.Rows {
+		row.Labels = []string{row.Name}
+		b.Table.Rows = append(b.Table.Rows, row)
 	}
-	if table.Spans.Line != 3600 {
-		t.Errorf("the line is at %g s, want the target", table.Spans.Line)
-	}
+	return Result{Folder: folder, Answer: &answer.Answer{Brief: b}, Charts: []*plots.Chart{chartWithData("Waits of "+folder, plots.OnAnswer)}, Facts: Facts{LookBack: madeUpLookBack(3, 3), Targets: []string{"p95<=1h"}}}
 }
 
 func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
@@ -66,26 +63,25 @@ func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
 		"no look back":     {func(r *Result) { r.LookBack = nil }, false},
 	} {
 		other := resultWithRows("sweep", 2, "packing", "borrowing")
-		other.First = chartWithData("Waits", plots.OnAnswer)
 		c.change(&other)
 		review := Review{resultWithRows("plan", 2, "borrowing"), other}
 
-		table := review.options().Table
+		table := slideOf(review, OptionsSlide).Table
 		if isOption := len(table.Rows) == 3; isOption != c.isOption || len(table.Bold) != 1 {
 			t.Errorf("%s: rows = %q with %v in bold", name, table.Rows, table.Bold)
 		}
-		if namesDifference := review[0].differenceOf(other) != ""; namesDifference == c.isOption || len(review.Appendix()) != 1 {
-			t.Errorf("%s: the appendix is %v", name, review.Appendix())
+		if namesDifference := review[0].differenceOf(other) != ""; namesDifference == c.isOption || slideOf(review, FurtherSlide) == nil {
+			t.Errorf("%s: the deck has the slides %q", name, kindsOf(review))
 		}
-		isOtherHeadline := func(page *figure.Chart) bool { return strings.Contains(sprint(page, page.Table), "Headline of sweep") }
-		if slices.ContainsFunc(review.Deck(), isOtherHeadline) {
+		isOtherHeadline := func(s *Slide) bool { return strings.Contains(sprint(s, s.Table), "Headline of sweep") }
+		if slices.ContainsFunc(review.Slides(), isOtherHeadline) {
 			t.Errorf("%s: the deck has a second decision", name)
 		}
 	}
 }
 
 func TestTheSlideOfTheTeamsHasRoomForAnyNumber(t *testing.T) {
-	for _, c := range []struct{ teams, months, wantTeams, wantMonths int }{{1, 12, 1, 6}, {3, 3, 3, 3}, {30, 1, 8, 1}, {30, 6, 6, 3}} {
+	for _, c := range []struct{ teams, months, wantTeams, wantMonths int }{{2, 12, 2, 6}, {3, 3, 3, 3}, {30, 1, 8, 1}, {30, 6, 6, 3}} {
 		bars := Result{Facts: Facts{LookBack: madeUpLookBack(c.teams, c.months)}}.teams().Chart.Panels[0].Bars
 		if len(bars.Categories) != c.wantTeams || len(bars.Layers) != c.wantMonths || bars.Categories[0] != "team0" {
 			t.Errorf("%+v: %q have %d months", c, bars.Categories, len(bars.Layers))
@@ -105,32 +101,6 @@ func TestTheWeeksStackAllTeams(t *testing.T) {
 	}
 }
 
-func TestAResultWithoutALookBackLacksThoseSlides(t *testing.T) {
-	r := resultWithRows("plan", 2, "borrowing")
-	whole := len(Review{r}.Story())
-	r.LookBack = nil
-	if got := len(Review{r}.Story()); got != whole-2 {
-		t.Errorf("%d of %d sections are left, want two fewer", got, whole)
-	}
-}
-
-func TestTheFirstSlideCountsTheConditionsThatOnlyTheAppendixHas(t *testing.T) {
-	a := wordyAnswer()
-	long := "It holds" + strings.Repeat(" and holds", 9) + "."
-	a.Brief.Sentences = append(a.Brief.Sentences, answer.Reservation.Of(long, "Again. "+long)...)
-
-	pages := Review{{Answer: a}}.Deck()
-	if first := pages[0]; first.Title != "Buy 4 nodes." || wordCount(first.Subtitle, first.Caption) > mostWordsBeside {
-		t.Errorf("the first slide has %q, %q and %q", first.Title, first.Subtitle, first.Caption)
-	}
-	notes := lists.Map(pages[len(pages)-1].Table.Notes, func(n figure.Note) string { return n.Text })
-	for _, sentence := range a.Screen(answer.Page).Headline[1:] {
-		if !slices.Contains(notes, sentence) {
-			t.Errorf("the appendix lacks %q", sentence)
-		}
-	}
-}
-
 func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
 	a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Buy.")}}
 	a.Findings = notice.Findings{
@@ -143,54 +113,8 @@ func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
 	}
 }
 
-func TestAnAnswerThatCannotTellHasItsRemedyAndNoPurchase(t *testing.T) {
-	r := resultWithRows("plan", 2, "borrowing")
-	r.Answer.Brief.Ruling.NodesToBuy = new(4)
-	r.Answer.Findings = notice.Findings{notice.Doubt("stop", "The log is cut.").Weighing(notice.StopsAnswer).WithRemedy(": ", "export all")}
-
-	rows := Review{r}.steps().Table.Rows
-	if len(rows) != 2 || rows[0][1] != "Export all." {
-		t.Errorf("steps = %q, want the remedy and a new question", rows)
-	}
-}
-
-func TestANewClusterBuysItsHeadroomAtOnce(t *testing.T) {
-	for isNew, want := range map[bool][]string{true: {"Buy 24 nodes."}, false: {"Buy 20 nodes.", "Have 24 nodes in all."}} {
-		r := resultWithRows("plan", 2)
-		r.Plan = &plan.Plan{IsWhole: isNew}
-		r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.Buy, Nodes: new(20), NodesToBuy: new(20), NodesWithHeadroom: new(24)}
-		if got := stepsOf(r); !slices.Equal(got, want) {
-			t.Errorf("new cluster %t: steps = %q, want %q", isNew, got, want)
-		}
-	}
-}
-
-// stepsOf leaves out the check by a new log.
-func stepsOf(r Result) []string {
-	rows := lists.Filter(Review{r}.steps().Table.Rows, func(row []string) bool { return row[0] != afterFourWeeks })
-	return lists.Map(rows, func(row []string) string { return row[1] })
-}
-
-func TestTheSlidesOfASweepFollowTheSchedulerOfItsHeadline(t *testing.T) {
-	r := resultWithRows("sweep", 2)
-	b := r.Answer.Brief
-	b.Rows[0].IsBase, b.Rows[0].Advised, b.Rows[0].Policy = false, true, "backfill"
-	b.Ruling = answer.Ruling{Kind: answer.Use, Policy: "gang", Changes: []string{"packing"}, Values: map[string]string{"policy": "kueue", "timeout": "5m"}}
-
-	if got, want := stepsOf(r), []string{"Run Kueue with packing.", "Set timeout to 5m."}; !slices.Equal(got, want) {
-		t.Errorf("steps = %q, want %q", got, want)
-	}
-	if tiles := r.tiles(); len(tiles) != 1 || tiles[0].Note != b.Rows[1].Name {
-		t.Errorf("tiles = %+v, want that of the second row", tiles)
-	}
-	b.Rows[0].Advised, b.Rows[1].Advised = false, false
-	if tiles := r.tiles(); tiles != nil {
-		t.Errorf("tiles = %+v, want none without advice or today's row", tiles)
-	}
-}
-
 func TestTheStepsOfAWhatIfNameIt(t *testing.T) {
-	r := resultWithRows("plan", 2, "borrowing")
+	r := resultWithRows("plan", 2, "packing", "borrowing")
 	if words := (Review{r}).steps().Words; words != "" {
 		t.Errorf("today's steps have the condition %q", words)
 	}
@@ -240,16 +164,6 @@ func TestNoPurchaseIsDueBeforeItsHeadlineSays(t *testing.T) {
 	}
 }
 
-func TestAnAnswerWithoutAPurchaseStillHasSteps(t *testing.T) {
-	for kind, want := range map[answer.Kind]bool{answer.Options: true, answer.OutOfReach: true, answer.Report: false} {
-		r := resultWithRows("plan", 2)
-		r.Answer.Brief.Ruling = answer.Ruling{Kind: kind}
-		if hasSteps := (Review{r}).steps() != nil; hasSteps != want {
-			t.Errorf("%s: has steps = %t, want %t", kind, hasSteps, want)
-		}
-	}
-}
-
 func TestABacktestIsNotCalledUnchecked(t *testing.T) {
 	unchecked := trustTitle(&answer.Answer{Brief: &answer.Brief{}})
 	if got := trustTitle(&answer.Answer{Brief: &answer.Brief{Check: &metrics.LogCheck{}}}); got == unchecked {
@@ -260,14 +174,12 @@ func TestABacktestIsNotCalledUnchecked(t *testing.T) {
 func TestAPurchaseComesWithItsQuotas(t *testing.T) {
 	const raise = "Raise llm to 56."
 	ruling := answer.Ruling{Kind: answer.Buy, NodesToBuy: new(4)}
-	month := answer.DatedPurchase{Nodes: new(12), NodesToBuy: new(4)}
 	for name, c := range map[string]struct {
 		brief answer.Brief
 		want  string
 	}{
-		"a size":     {answer.Brief{QuotaAction: raise}, raise},
-		"a sweep":    {answer.Brief{Premises: []string{ranking.QuotasGrow}}, answer.RaiseInProportion},
-		"a schedule": {answer.Brief{QuotaAction: raise, Schedule: &answer.ScheduleTable{Leads: true}, Scope: answer.Scope{Purchases: []answer.DatedPurchase{month}}}, raise},
+		"a size":  {answer.Brief{QuotaAction: raise}, raise},
+		"a sweep": {answer.Brief{Premises: []string{ranking.QuotasGrow}}, answer.RaiseInProportion},
 	} {
 		steps := Review{{Answer: &answer.Answer{Brief: &c.brief}}}.stepsFor(ruling)
 		if !slices.ContainsFunc(steps, func(s step) bool { return strings.HasSuffix(s.what, c.want) }) {
@@ -286,8 +198,174 @@ func TestTheTilesCompareByTheFigureOfTheHeadline(t *testing.T) {
 	rows[0].Deciding = &answer.Figure{Title: "job delay", Value: 18000, Text: "5.0h"}
 	rows[1].Deciding = &answer.Figure{Title: "job delay", Value: 3600, Text: "1.0h"}
 
-	got := lists.Map(r.tiles(), func(tile figure.Tile) string { return tile.Value })
+	got := lists.Map(r.Tiles(), func(tile figure.Tile) string { return tile.Value })
 	if want := []string{"5.0h", "1.0h"}; !slices.Equal(got, want) {
 		t.Errorf("tiles = %q, want %q", got, want)
+	}
+}
+
+func kindsOf(review Review) []Kind {
+	return lists.Map(review.Story(), func(s *Slide) Kind { return s.Kind })
+}
+
+// slideOf returns nil if the deck has no slide of a kind.
+func slideOf(review Review, kind Kind) *Slide {
+	slides := review.Slides()
+	if at := slices.IndexFunc(slides, func(s *Slide) bool { return s.Kind == kind }); at >= 0 {
+		return slides[at]
+	}
+	return nil
+}
+
+func TestASlideAppearsOnlyIfItHasSomethingToShow(t *testing.T) {
+	buy := answer.Ruling{Kind: answer.Buy, Nodes: new(12), NodesToBuy: new(4)}
+	for name, c := range map[string]struct {
+		change func(*Result)
+		kind   Kind
+		want   bool
+	}{
+		"a chart without all rows": {func(*Result) {}, OptionsSlide, true},
+		"a chart with all rows":    {func(r *Result) { r.Charts[0].HasEveryRow = true }, OptionsSlide, false},
+		"several teams":            {func(*Result) {}, TeamsSlide, true},
+		"one team":                 {func(r *Result) { r.LookBack = madeUpLookBack(1, 3) }, TeamsSlide, false},
+		"a log":                    {func(*Result) {}, PeriodSlide, true},
+		"no log":                   {func(r *Result) { r.LookBack = nil }, PeriodSlide, false},
+		"no waiting":               {func(*Result) {}, CausesSlide, false},
+		"one change":               {func(*Result) {}, StepsSlide, false},
+		"two changes":              {func(r *Result) { r.Answer.Brief.Ruling.Changes = []string{"packing", "borrowing"} }, StepsSlide, true},
+		"a purchase":               {func(r *Result) { r.Answer.Brief.Ruling = buy }, StepsSlide, true},
+		"a new cluster":            {func(r *Result) { r.Answer.Brief.Ruling, r.IsNewCluster = buy, true }, StepsSlide, false},
+		"no decision": {func(r *Result) {
+			r.Answer.Brief.Ruling = buy
+			r.Answer.Findings = notice.Findings{notice.Doubt("stop", "The log is cut.").Weighing(notice.StopsAnswer)}
+		}, StepsSlide, false},
+	} {
+		r := resultWithRows("plan", 2, "borrowing")
+		c.change(&r)
+		if got := kindsOf(Review{r}); slices.Contains(got, c.kind) != c.want {
+			t.Errorf("%s: slides = %q, want %q among them: %t", name, got, c.kind, c.want)
+		}
+	}
+}
+
+func TestALongTableKeepsTodayAndTheRecommendedRow(t *testing.T) {
+	table := slideOf(Review{resultWithRows("plan", 20, "borrowing")}, OptionsSlide).Table
+	last := mostOptions - 1
+	if len(table.Rows) != mostOptions || table.Rows[0][0] != "plan0" || !slices.Equal(table.Bold, []int{last}) {
+		t.Errorf("rows = %q with %v in bold, want %d from today's to the recommended one", table.Rows, table.Bold, mostOptions)
+	}
+}
+
+func TestTheFirstSlideHasEveryConditionAndTheAppendixAllFurtherFigures(t *testing.T) {
+	a := wordyAnswer()
+	condition := "It holds" + strings.Repeat(" and holds", 30) + "."
+	a.Brief.Sentences = append(a.Brief.Sentences, answer.Reservation.Of(condition)...)
+
+	review := Review{{Answer: a}}
+	first, notes := slideOf(review, AnswerSlide), sprint(slideOf(review, AssumptionsSlide).Table.Notes)
+	for i, sentence := range a.Screen(answer.Page).Headline[1:] {
+		isFurtherFigure := i == 1
+		if strings.Contains(first.Words+first.Foot, sentence) == isFurtherFigure || strings.Contains(notes, sentence) != isFurtherFigure {
+			t.Errorf("%q: the first slide has %q, and the appendix %s", sentence, first.Words, notes)
+		}
+	}
+}
+
+func TestChangesPrecedeAPurchaseThatTheRecommendedRowDoesWithout(t *testing.T) {
+	r := resultWithRows("sweep", 2, "borrowing")
+	steps := Review{r}.stepsFor(answer.Ruling{Kind: answer.Buy, Policy: "gang", NodesToBuy: new(4)})
+	if got, want := lists.Map(steps, func(s step) string { return s.when }), []string{now, afterFourWeeks, ifWaitsStay}; !slices.Equal(got, want) {
+		t.Errorf("the steps are due %q, want %q", got, want)
+	}
+}
+
+func TestEachColumnOfAScheduleCountsItsOwnPurchases(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	b := r.Answer.Brief
+	b.Schedule = &answer.ScheduleTable{Leads: true, Groups: make([]answer.ColumnGroup, 2)}
+	b.Scope.Purchases = []answer.DatedPurchase{
+		{By: "month 1", Nodes: new(33), NodesToBuy: new(8), NodesWithHeadroom: new(40)},
+		{By: "month 2", Nodes: new(33), NodesToBuy: new(0), NodesWithHeadroom: new(40)},
+		{By: "month 3", Nodes: new(37), NodesToBuy: new(4), NodesWithHeadroom: new(45)},
+	}
+
+	numbers := regexp.MustCompile(`\d+`)
+	got := lists.Map(Review{r}.steps().Table.Rows, func(row []string) []string { return numbers.FindAllString(sprint(row), -1) })
+	if want := [][]string{{"1", "8", "33", "15", "40"}, {"3", "4", "37", "5", "45"}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the months have the numbers %q, want %q", got, want)
+	}
+}
+
+// withTeams gives a result teams whose p95 wait was 10h, of which all but the last gain.
+func withTeams(r Result, count int) Result {
+	teams := &answer.Teams{}
+	for i := range count {
+		c := answer.TeamChange{Team: sprint("team", i), Outcome: answer.Gains}
+		c.Today.P95WaitSeconds, c.After.P95WaitSeconds = new(36000.0), new(60.0)
+		if i == count-1 {
+			c.Outcome, c.After.P95WaitSeconds = answer.Loses, new(72000.0)
+		}
+		teams.Changes = append(teams.Changes, c)
+	}
+	r.Answer.Brief.Teams = teams
+	return r
+}
+
+func TestTheSlideOfTheGainsKeepsTheTeamThatLoses(t *testing.T) {
+	r := withTeams(resultWithRows("plan", 2, "borrowing"), 20)
+	waits := r.gains().Chart.Panels[0]
+	if got, want := waits.Bars.Layers[1].Values, []float64{60, 60, 60, 60, 60, 72000}; !slices.Equal(got, want) || waits.Uprights[0].X != 3600 {
+		t.Errorf("waits = %v beside %v, want %v beside the target", got, waits.Uprights, want)
+	}
+	if !strings.Contains(r.onTeamsAboveTarget(), "team 19") {
+		t.Errorf("%q does not name the team above the target", r.onTeamsAboveTarget())
+	}
+
+	r.Answer.Brief.Check = &metrics.LogCheck{Match: "poor"}
+	if r.gains() != nil {
+		t.Error("a replay that misses its log promises gains")
+	}
+}
+
+func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
+	for recorded, want := range map[float64]bool{50: true, 30000: false} {
+		r := withTeams(resultWithRows("plan", 2, "borrowing"), 2)
+		r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"team 0": recorded}}}
+		if got := r.onGainBeyondLog(); (got != "") != want {
+			t.Errorf("with %gs in the log, the slide says %q, want a doubt: %t", recorded, got, want)
+		}
+	}
+}
+
+func TestAPlanSaysIfItsChangesRequeueMoreJobs(t *testing.T) {
+	for after, want := range map[float64]bool{159: true, 87: false, 1: false} {
+		r := Result{Facts: Facts{Plan: &plan.Plan{Kind: answer.MakeChanges, Requeues: &plan.Requeues{Before: 86, After: after}}}}
+		if got := r.onLosingJobs(); (got != "") != want {
+			t.Errorf("with %g requeues, the slide says %q, want a sentence: %t", after, got, want)
+		}
+	}
+}
+
+func TestTheWeeksOfAChosenPeriodKeepTheirDays(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.LookBack.FromDay = 120
+	if axis := r.period().Chart.Panels[0].X; axis.Format(axis.Ticks[0]) != "120" {
+		t.Errorf("the first week begins on day %s, want 120", axis.Format(axis.Ticks[0]))
+	}
+}
+
+func TestNamesStayTextInMarkdown(t *testing.T) {
+	const name = `<b>|*a*[b](c) @d ^e^ {#f} --g`
+	slides := []*Slide{
+		{Title: name, Words: name, Table: &figure.Table{Header: []string{"team"}, Rows: [][]string{{name}}}},
+		{Kind: TrustSlide, Title: "Trust", Tiles: []figure.Tile{{Label: name, Value: name}}, Chart: chartWithData(name, plots.OnTeams)},
+	}
+	document, pictures := Markdown(slides, "my (charts)")
+
+	if got, want := strings.Count(document, `&lt;b>\|\*a\*\[b\](c) \@d \^e\^ \{\#f\} -\-g`), 6; got != want {
+		t.Errorf("the name is escaped %d times, want %d:\n%s", got, want, document)
+	}
+	if len(pictures) != 1 || !IsPictureName(pictures[0].Name) || !strings.Contains(document, "(my%20%28charts%29/"+pictures[0].Name) {
+		t.Errorf("pictures = %v, want one to which this links:\n%s", pictures, document)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/lookback"
@@ -18,9 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// This file has the two sections of a review that show the log's own figures: the period and the teams.
-
-const fromTheLog = "These are the log's own figures."
+// This file has the two slides of a review that show the log's own figures: the period and the teams.
 
 // A history has the rows of the teams for each period up to the last with a submission. Later ones only have the ends of jobs.
 type history [][]lookback.Row
@@ -57,40 +56,126 @@ func rowOfTeam(period []lookback.Row, team string) lookback.Row {
 	return file.Or(lists.Find(period, func(r *lookback.Row) bool { return r.Team == team }), lookback.Row{})
 }
 
-// period stacks the GPUs in use by team, over the waits of the same weeks.
-func (r Result) period() *Section {
+// logFoot says whose figures the look back has.
+func (r Result) logFoot() string {
+	back, source := r.LookBack, "the log"
+	if r.Log != nil {
+		source = text.OneLine(r.Log.Name)
+	}
+	when := ""
+	if back.From != "" {
+		when = ", from " + back.From + " to " + back.To
+	} else if back.FromDay > 0 {
+		when = fmt.Sprintf(", from its day %d", back.FromDay)
+	}
+	return fmt.Sprintf("These figures are recorded in %s%s, and are not simulated.", source, when)
+}
+
+// rowNoun is the word for one of the teams of the look back.
+func (r Result) rowNoun() string {
+	if r.LookBack.HasRowsOfUsers {
+		return "user"
+	}
+	return "team"
+}
+
+// lacksTeams reports whether most GPU-hours of the log belong to no team, so that its few teams would mislead.
+func (r Result) lacksTeams() bool {
+	if r.LookBack == nil {
+		return false
+	}
+	var all, unnamed float64
+	for _, row := range slices.Concat(historyOf(r.LookBack.Months)...) {
+		all += row.GPUHours
+		if row.Team == plots.NoTeam {
+			unnamed += row.GPUHours
+		}
+	}
+	return unnamed > all/2
+}
+
+// hasStarts is false for a log whose jobs are placed at their submissions. Its GPUs are then those that the jobs asked for.
+func (h history) hasStarts() bool { return h[0][0].PeakGPUs != nil }
+
+const hoursOfDay, hoursOfWeek = 24, 7 * 24
+
+// weeksOf leaves out a rest of under a day, whose few jobs would pass for a week. It returns the days that it has left out at the start.
+func weeksOf(rows []lookback.Row) (weeks history, skipped float64) {
+	weeks = historyOf(rows)
+	if len(weeks) > 1 && weeks[0][0].Hours < hoursOfDay {
+		weeks, skipped = weeks[1:], weeks[0][0].Hours/hoursOfDay
+	}
+	if last := len(weeks) - 1; last > 0 && weeks[last][0].Hours < hoursOfDay {
+		weeks = weeks[:last]
+	}
+	return weeks, skipped
+}
+
+// isPart reports whether the log lacks more than a day of a week.
+func isPart(week []lookback.Row) bool { return week[0].Hours < hoursOfWeek-hoursOfDay }
+
+// period stacks the GPUs in use by team, over the waits of the same weeks. It is nil for a log of one week.
+func (r Result) period() *Slide {
 	if r.LookBack == nil {
 		return nil
 	}
-	weeks := historyOf(r.LookBack.Weeks)
-	if len(weeks) == 0 {
+	weeks, skipped := weeksOf(r.LookBack.Weeks)
+	ofAll, _ := weeksOf(r.LookBack.WeeksOfAll)
+	if len(weeks) < 2 {
 		return nil
 	}
-
-	c := plots.NewChart("GPUs in use, by week", "", usePanel(weeks, r.LookBack.GPUs))
-	if waits := weeklyWaitsPanel(historyOf(r.LookBack.WeeksOfAll), c.Panels[0].X); waits != nil {
-		c.Panels = append(c.Panels, *waits)
+	if r.lacksTeams() && len(ofAll) == len(weeks) {
+		weeks = ofAll
 	}
-	foot := fromTheLog
-	if weeks[0][0].PeakGPUs == nil {
-		foot = "The log has no start times, so its jobs are placed at their submissions."
+
+	use := usePanel(weeks, r.LookBack.GPUs, "other "+r.rowNoun()+"s")
+	use.X = weeksAxis(weeks, use.Stack.Edges, r.LookBack.From != "", float64(r.LookBack.FromDay)+skipped)
+	c := plots.NewChart("GPUs in use, by week", "", use)
+	s := &Slide{Kind: PeriodSlide, Title: r.periodTitle(weeks.hasStarts()), Words: cmp.Or(r.onGrowth(), onLastWeek(ofAll)), Chart: c, Foot: r.logFoot()}
+	if waits := weeklyWaitsPanel(ofAll, use); waits != nil {
+		c.Panels[0].X.Label = ""
+		c.Panels = append(c.Panels, *waits)
+		s.Terms = meaningsOf(p95Wait)
+	}
+
+	if !weeks.hasStarts() {
+		c.Title, c.Panels[0].Y.Label = "GPUs that jobs asked for, by week", "mean GPUs that jobs asked for"
+		s.Foot = plots.JoinSentences(s.Foot, "The log has no start times, so the chart shows demand, which can exceed the capacity.")
+	}
+	if isPart(weeks[0]) {
+		s.Foot = plots.JoinSentences(s.Foot, "The log covers only a part of the first week.")
+	}
+	if isPart(weeks[len(weeks)-1]) {
+		s.Foot = plots.JoinSentences(s.Foot, "The log covers only a part of the last week.")
 	}
 	if check := r.Answer.Brief.Check; check != nil && check.Tiers != nil && check.Tiers.Preemptions > 0 {
-		foot = plots.JoinSentences(foot, "Unlike a busy share, the use includes work that preemptions discarded.")
+		s.Foot = plots.JoinSentences(s.Foot, "Unlike a busy share, the use includes work that preemptions discarded.")
 	}
-	return &Section{Title: r.periodTitle(), Words: r.onGrowth(), Chart: c, Foot: foot}
+	return s
 }
 
-func (r Result) periodTitle() string {
-	back, when := r.LookBack, "Over the log"
+func (r Result) periodTitle(hasStarts bool) string {
+	back, when, verb := r.LookBack, "Over the whole period", "used"
 	if back.From != "" {
-		when = "From " + back.From + " to " + back.To
+		when = "From " + dayOf(back.From) + " to " + dayOf(back.To)
+	}
+	if !hasStarts {
+		verb = "asked for"
 	}
 
 	if back.GPUs == 0 {
-		return fmt.Sprintf("%s, jobs used %s GPUs on average.", when, plots.FormatNumber(back.MeanGPUs))
+		return fmt.Sprintf("%s, jobs %s %s GPUs on average.", when, verb, plots.FormatNumber(back.MeanGPUs))
 	}
-	return fmt.Sprintf("%s, jobs used %s of %s.", when, plots.FormatPercent(back.HeldShare), tableprint.GPUs(back.GPUs))
+	return fmt.Sprintf("%s, jobs %s %s of the %s on average.", when, verb, plots.FormatPercent(back.HeldShare), tableprint.GPUs(back.GPUs))
+}
+
+// dayOf spells out a date such as 2026-10-01. It returns any other words, such as "month 2", as they are.
+func dayOf(date string) string {
+	day, isNoDate := time.Parse(time.DateOnly, date)
+	if isNoDate != nil {
+		return date
+	}
+	return day.Format("January 2, 2006")
 }
 
 // onGrowth tells of a rise in the log, and of the growth that the user has stated.
@@ -101,15 +186,30 @@ func (r Result) onGrowth() (words string) {
 	}
 	if len(scope.Purchases) > 0 {
 		last := scope.Purchases[len(scope.Purchases)-1]
-		words = plots.JoinSentences(words, fmt.Sprintf("With the stated growth, it is %s times today's in the month from %s.", text.Number(last.Demand, 2), last.By))
+		words = plots.JoinSentences(words, fmt.Sprintf("With the stated growth, demand is %s times today's at the end of %s.", text.Number(last.Demand, 2), monthOf(last)))
 	}
 	return words
 }
 
+// onLastWeek keeps a reader from taking the mean of the period for the load at its end, if that is far higher. It may be "".
+func onLastWeek(weeks history) string {
+	const clearlyMore = 1.5
+	whole := lists.Filter(weeks, func(week []lookback.Row) bool { return !isPart(week) })
+	if len(whole) < 2 {
+		return ""
+	}
+	gpus := lists.Map(whole, func(week []lookback.Row) float64 { return week[0].MeanGPUs() })
+	last, earlier := gpus[len(gpus)-1], stats.Mean(gpus[:len(gpus)-1])
+	if last < max(earlier+1, clearlyMore*earlier) {
+		return ""
+	}
+	return fmt.Sprintf("The last week was busier, with %s GPUs against %s in the earlier weeks.", text.Number(last, 0), text.Number(earlier, 0))
+}
+
 var otherTeamsColor = figure.Color{R: 190, G: 190, B: 190}
 
-func usePanel(weeks history, capacity float64) figure.Panel {
-	const mostLayers, hoursOfWeek = 6, 7 * 24
+func usePanel(weeks history, capacity float64, others string) figure.Panel {
+	const mostLayers = 6
 	names := weeks.largestTeams()
 
 	stack := &figure.Stack{Edges: []float64{0}}
@@ -118,12 +218,16 @@ func usePanel(weeks history, capacity float64) figure.Panel {
 	}
 	if len(names) > mostLayers {
 		rest := &stack.Layers[mostLayers-1]
-		rest.Name, rest.Color = "other teams", otherTeamsColor
+		rest.Name, rest.Color = others, otherTeamsColor
+	}
+
+	if len(names) == 1 {
+		stack.Layers[0].Name = ""
 	}
 
 	most := capacity
 	for at, week := range weeks {
-		stack.Edges = append(stack.Edges, float64(at)+week[0].Hours/hoursOfWeek)
+		stack.Edges = append(stack.Edges, stack.Edges[at]+week[0].Hours/hoursOfWeek)
 		var all float64
 		for _, team := range week {
 			layer := min(slices.Index(names, team.Team), mostLayers-1)
@@ -133,30 +237,39 @@ func usePanel(weeks history, capacity float64) figure.Panel {
 		most = max(most, all)
 	}
 
-	p := figure.Panel{Stack: stack, X: weeksAxis(weeks, stack.Edges[len(weeks)]), Y: figure.Axis{Label: "mean GPUs in use", Max: 1.2 * max(most, 1)}}
+	p := figure.Panel{Stack: stack, Y: figure.Axis{Label: "mean GPUs in use", Max: 1.2 * max(most, 1)}}
 	if capacity > 0 {
 		p.Guides = []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}}
 	}
 	return p
 }
 
-// weeksAxis counts weeks, and names each by its first day.
-func weeksAxis(weeks history, end float64) figure.Axis {
-	axis := figure.Axis{Max: end, Format: func(at float64) string { return weeks[min(int(at), len(weeks)-1)][0].Period }}
-	for at := range weeks {
-		axis.Ticks = append(axis.Ticks, float64(at))
+// weeksAxis names each week by its first day. edges are those of the weeks. A log without dates counts its days from firstDay.
+func weeksAxis(weeks history, edges []float64, hasDates bool, firstDay float64) figure.Axis {
+	axis := figure.Axis{Label: "day of the log", Max: edges[len(weeks)], Ticks: edges[:len(weeks)]}
+	if isPart(weeks[0]) { // its tick would crowd the next
+		axis.Ticks = axis.Ticks[1:]
+	}
+	axis.Format = func(at float64) string { return text.Number(firstDay+float64(7*at), 0) }
+	if hasDates {
+		axis.Label = ""
+		axis.Format = func(at float64) string {
+			week, _ := slices.BinarySearch(edges, at)
+			return weeks[min(week, len(weeks)-1)][0].Period
+		}
 	}
 	return axis
 }
 
-// weeklyWaitsPanel takes the weeks of all teams as one. It is nil without waits.
-func weeklyWaitsPanel(weeks history, x figure.Axis) *figure.Panel {
+// weeklyWaitsPanel takes the weeks of all teams as one, and the panel of their use. It is nil without waits.
+func weeklyWaitsPanel(weeks history, use figure.Panel) *figure.Panel {
+	edges := use.Stack.Edges
 	const mostLabels = 14 // a quarter of a year; more would hide the line
 	const darkStyle = 7   // which no team has
 	line := figure.Line{Style: darkStyle, Bold: true}
 	longest := 0.0
-	for at, week := range weeks {
-		point := figure.Point{X: (float64(at) + min(float64(at+1), x.Max)) / 2, Y: file.Or(week[0].WaitP95, math.NaN())}
+	for at, week := range weeks[:min(len(weeks), len(edges)-1)] {
+		point := figure.Point{X: (edges[at] + edges[at+1]) / 2, Y: file.Or(week[0].WaitP95, math.NaN())}
 		line.Points = append(line.Points, point)
 		if week[0].WaitP95 != nil {
 			line.Marks = append(line.Marks, point)
@@ -169,23 +282,24 @@ func weeklyWaitsPanel(weeks history, x figure.Axis) *figure.Panel {
 
 	line.Texts = make([]string, len(line.Marks))
 	for i, mark := range line.Marks {
-		if len(weeks) <= mostLabels || mark.Y == longest {
+		isNotable := mark.Y == longest || i == len(line.Marks)-1
+		if isNotable || len(weeks) <= mostLabels && mark.Y > 0 {
 			line.Texts[i] = tableprint.Rounded(mark.Y)
 		}
 	}
-	return &figure.Panel{Lines: []figure.Line{line}, X: x, Y: plots.SecondsAxis("p95 wait", 1.4*max(longest, 60))}
+	return &figure.Panel{Lines: []figure.Line{line}, X: use.X, Y: plots.SecondsAxis("p95 wait", 1.4*max(longest, 60))}
 }
 
 // The room of the slide on the teams.
 const mostTeams, mostMonths, mostMonthBars = 8, 6, 18
 
-// teams has a bar for each of the last months of the largest teams.
-func (r Result) teams() *Section {
-	if r.LookBack == nil {
+// teams has a bar for each of the last months of the largest teams. It is nil unless there are several.
+func (r Result) teams() *Slide {
+	if r.LookBack == nil || r.lacksTeams() {
 		return nil
 	}
 	all := historyOf(r.LookBack.Months)
-	if len(all) == 0 {
+	if len(all) == 0 || len(all[0]) < 2 {
 		return nil
 	}
 	const monthsOfQuarter = 3
@@ -197,14 +311,17 @@ func (r Result) teams() *Section {
 	c.Columns = len(c.Panels)
 	c.Panels[0].Bars.Categories = shown
 
-	foot := fromTheLog
+	foot := r.logFoot()
+	if !months.hasStarts() {
+		foot = plots.JoinSentences(foot, "The log has no start times, so each job counts from its submission.")
+	}
 	if len(shown) < len(names) {
-		foot = plots.JoinSentences(foot, fmt.Sprintf("Only the %d largest teams are shown.", len(shown)))
+		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the %d largest %ss.", len(shown), r.rowNoun()))
 	}
 	if len(months) < len(all) {
-		foot = plots.JoinSentences(foot, fmt.Sprintf("Only the last %d months are shown.", len(months)))
+		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the last %d months.", len(months)))
 	}
-	return &Section{Title: teamsTitleOf(months, shown), Chart: c, Foot: foot}
+	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Chart: c, Foot: foot}
 }
 
 // teamPanels has the share of the quota, the wait and the cost. The GPU-hours stand in for one that is unknown.
@@ -223,7 +340,7 @@ func teamPanels(months history, teams []string, currency string) (panels []figur
 		cost += " in " + currency
 	}
 
-	add("share of the quota", figure.Axis{Format: plots.FormatPercent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, plots.FormatPercent)
+	add("share of its quota used", figure.Axis{Format: plots.FormatPercent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, plots.FormatPercent)
 	hasQuotas := panels != nil
 	if !hasQuotas {
 		addHours()
@@ -281,21 +398,20 @@ func monthColor(at, months int) figure.Color {
 }
 
 // teamsTitleOf names the longest wait among the bars, or else the most GPU-hours. Each of its figures is that of one bar.
-func teamsTitleOf(months history, teams []string) string {
+func teamsTitleOf(months history, teams []string, noun string) string {
 	rows := lists.Filter(slices.Concat(months...), func(r lookback.Row) bool { return slices.Contains(teams, r.Team) })
 	longest := slices.MaxFunc(rows, func(a, b lookback.Row) int {
 		return cmp.Or(cmp.Compare(file.Or(a.WaitP95, 0), file.Or(b.WaitP95, 0)), cmp.Compare(a.GPUHours, b.GPUHours))
 	})
 
-	team, when := text.OneLine(longest.Team), ""
+	team := noun + " " + text.OneLine(longest.Team)
+	if longest.Team == plots.NoTeam {
+		team = "the jobs without a " + noun
+	}
 	if len(months) > 1 {
-		when = "In " + monthName(longest.Period) + ", "
+		team = "in " + monthName(longest.Period) + ", " + team
 	}
-	if len(teams) == 1 && when != "" {
-		team = "the site"
-	} else if len(teams) == 1 {
-		team = "The site"
-	}
+	team = strings.ToUpper(team[:1]) + team[1:]
 
 	use := text.Number(longest.GPUHours, 0) + " GPU-hours"
 	if longest.ShareOfQuota != nil {
@@ -304,13 +420,11 @@ func teamsTitleOf(months history, teams []string) string {
 	wait := file.Or(longest.WaitP95, 0)
 	waitedLonger := func(r lookback.Row) bool { return r.Period == longest.Period && file.Or(r.WaitP95, 0) > wait }
 	switch {
-	case wait == 0 && len(rows) == 1:
-		return fmt.Sprintf("%s used %s.", team, use)
 	case wait == 0:
-		return fmt.Sprintf("%s%s used the most GPU-hours: %s.", when, team, text.Number(longest.GPUHours, 0))
-	case len(rows) == 1, slices.ContainsFunc(slices.Concat(months...), waitedLonger): // a team that has no bar
-		return fmt.Sprintf("%s%s used %s, with a p95 wait of %s.", when, team, use, tableprint.Rounded(wait))
+		return fmt.Sprintf("%s had the most GPU-hours: %s.", team, text.Number(longest.GPUHours, 0))
+	case slices.ContainsFunc(slices.Concat(months...), waitedLonger): // a team that has no bar
+		return fmt.Sprintf("%s used %s, with a p95 wait of %s.", team, use, tableprint.Rounded(wait))
 	default:
-		return fmt.Sprintf("%s%s used %s, and waited longest: %s.", when, team, use, tableprint.Rounded(wait))
+		return fmt.Sprintf("%s used %s, and had the longest p95 wait: %s.", team, use, tableprint.Rounded(wait))
 	}
 }

@@ -4,33 +4,42 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
-// This file has the last pages of a deck.
+// This file has the assumptions in the appendix of a deck.
 
-const groundsTitle = "The evidence, assumptions and caveats"
-
-// leastPoints is the size of type down to which those are one page.
+// leastPoints is the size of type down to which a table of the appendix stays on one page.
 const leastPoints = 11
 
-// groundsPages end the appendix with the rest of the headline, and with all that the answer rests on.
-func groundsPages(a *answer.Answer) []*figure.Chart {
-	t, a := tableOfTiers(a)
+// assumptions has all that the answer rests on, and the sentences of its headline for which the first slide has no room.
+func (r Result) assumptions() []*Slide {
+	t, a := tableOfTiers(r.Answer.ForSlides())
 	screen, parts := a.Screen(answer.Page), a.Slide(plots.PremiseCodes...)
 
-	rest := lists.Map(parts.Headline[min(1, len(parts.Headline)):], func(s answer.SlideSentence) string { return s.Text })
-	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notesOfTarget(a.Brief.Target), notes("Answer", rest...))
+	_, _, rest := r.divideHeadline(parts)
+	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notesOfTarget(a.Brief.Target), notes("Answer", plots.JoinSentences(rest...)))
 	for _, line := range parts.Lines {
 		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
 	}
 	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, parts.AllCaveats)...)...)
-	t.Legend = []string{"p95 wait: 95% of the jobs start within this time."}
+	if t.Rows == nil && t.Notes == nil {
+		return nil
+	}
 
-	page := &figure.Chart{Title: groundsTitle, Subtitle: "Appendix.", Caption: screen.Subject, Table: &t, Width: deckWidth, Height: deckHeight}
-	return page.Paginate(leastPoints)
+	return paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: what the answer rests on", Table: &t, Foot: screen.Subject})
+}
+
+// paginated divides a slide whose table is too long for one page.
+func paginated(s *Slide) []*Slide {
+	return lists.Map(s.Page().Paginate(leastPoints), func(page *figure.Chart) *Slide {
+		part := *s
+		part.Table = page.Table
+		return &part
+	})
 }
 
 // tableOfTiers takes the place of that line, whose many figures nobody finds in a paragraph. rest is the answer without the
@@ -51,7 +60,7 @@ func notesOfTarget(t answer.Target) []figure.Note {
 	if t.Bounds == "" {
 		return nil
 	}
-	return notes(t.Label, t.Bounds+".")
+	return notes(t.Label, text.Sentence(t.Bounds))
 }
 
 // notes gives the label to the first of some paragraphs that is not "".

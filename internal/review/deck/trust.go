@@ -3,12 +3,15 @@ package deck
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -17,22 +20,88 @@ import (
 
 const mostDoubts = 3
 
-// trust sets the replay against the log, above the weightiest caveats. It is nil if there is neither.
-func (r Result) trust() *Section {
-	s := &Section{Title: trustTitle(r.Answer), Table: doubtsTable(r.Answer.ForSlides().Doubts())}
-	for _, c := range r.charts() {
-		if c.BesideLog != nil {
-			s.Chart = c.BesideLog
-			s.Foot = plots.JoinSentences(cmp.Or(c.BesideLog.Basis, c.Basis), plots.JoinSentences(c.BesideLog.Remarks...))
-		}
+// trust sets the replay against the log, above the weightiest caveats.
+func (r Result) trust() *Slide {
+	doubts := r.Answer.ForSlides().Doubts()
+	s := &Slide{Kind: TrustSlide, Title: trustTitle(r.Answer), Chart: r.matchChart(), Foot: r.subject()}
+	if s.Chart != nil {
+		const meaning = "A replay simulates the logged jobs on today's cluster. The closer it comes to the log, the more you can trust its other figures."
+		s.Words = plots.JoinSentences(meaning, r.onPeriod())
+		s.Foot = r.footOf(s.Chart)
+	} else if plots.UncheckedWaits(r.Answer) != nil {
+		s.Words = "The waits and the delays of this deck are simulated, and gangplan had no real waits to compare them with."
+		doubts = slices.Insert(doubts.Without(notice.NoRecord), 0, r.whyUnchecked())
 	}
+
+	s.Table = doubtsTable(doubts)
 	if s.Chart == nil && s.Table == nil {
 		return nil
 	}
-	if s.Chart == nil {
-		s.Table.IsAiry = true
-	}
 	return s
+}
+
+// onPeriod names the jobs of an answer that is about a part of its log, since the slides of the look back may show the whole log. It may be "".
+func (r Result) onPeriod() string {
+	if period := r.Answer.Brief.Scope.Period; period != nil {
+		return "The chart shows " + period.JobsInWords() + "."
+	}
+	return ""
+}
+
+// whyUnchecked is the caveat of an answer that has no recorded waits to compare with.
+func (r Result) whyUnchecked() notice.Note {
+	if r.Log == nil {
+		return notice.Doubt(madeUpJobs, "The jobs are made up, and real jobs may have other sizes and arrive less evenly.")
+	}
+	return notice.Doubt(notice.NoRecord, "The log does not say when its jobs started, so it cannot confirm the simulated waits.")
+}
+
+const madeUpJobs notice.Code = "made-up-jobs"
+
+// waitsOfCheck returns the wait by which a slide compares the replay with the log. That is the p95 wait, unless another explains the match.
+func waitsOfCheck(check *metrics.LogCheck) (title string, recorded, replayed float64) {
+	if check.P95 != nil && check.MissedTier == nil {
+		return "p95 wait", check.P95.RecordedSeconds, check.P95.ReplaySeconds
+	}
+	return check.Figures()
+}
+
+// matchChart has the wait of all jobs in the log and in the replay, and under it the waits of the largest teams. It is nil without a match.
+func (r Result) matchChart() *plots.Chart {
+	check := r.Answer.Brief.Check
+	if check == nil || check.Match == "" {
+		return nil
+	}
+	title, recorded, replayed := waitsOfCheck(check)
+	bars := &figure.Bars{Grouped: true, Categories: []string{"all jobs"}, Layers: []figure.Layer{
+		{Name: "in the log", Color: plots.DarkGrey, Values: []float64{recorded}, Texts: []string{tableprint.Rounded(recorded)}},
+		{Name: "in the replay", Color: beforeColor, Values: []float64{replayed}, Texts: []string{tableprint.Rounded(replayed)}},
+	}}
+	if check.MissedTier != nil {
+		bars.Categories[0] = "the highest tier"
+	}
+	if check.Scheduler != "" {
+		bars.Layers[1].Name += " under " + check.Scheduler
+	}
+
+	c := plots.NewChart("The waits in the log and in the replay", "")
+	teams := r.chartOn(plots.OnTeams)
+	if teams != nil && teams.BesideLog != nil && check.P95 != nil && check.MissedTier == nil && !r.lacksTeams() {
+		own := teams.BesideLog.Panels[0].Bars
+		bars.Categories = append(bars.Categories, own.Categories...)
+		for i := range bars.Layers {
+			layer := &bars.Layers[i]
+			layer.Values, layer.Texts = append(layer.Values, own.Layers[i].Values...), append(layer.Texts, own.Layers[i].Texts...)
+		}
+		c.Basis = cmp.Or(teams.BesideLog.Basis, teams.Basis)
+		if !teams.BesideLog.HasEveryRow {
+			c.Remark(fmt.Sprintf("The chart shows the %d largest %ss.", len(own.Categories), r.teamNoun()))
+		}
+	}
+
+	longest := max(time.Minute.Seconds(), slices.Max(bars.Layers[0].Values), slices.Max(bars.Layers[1].Values))
+	c.Panels = []figure.Panel{{Title: title, X: plots.SecondsAxis("", longest), Bars: bars}}
+	return c
 }
 
 var matchVerbs = map[record.Match]string{record.Good: "matches", record.Fair: "roughly matches", record.Poor: "does not match"}
@@ -41,26 +110,24 @@ func trustTitle(a *answer.Answer) string {
 	check := a.Brief.Check
 	switch isGraded := check != nil && check.Match != ""; {
 	case !isGraded && plots.UncheckedWaits(a) != nil:
-		return "No log has checked these waits."
+		return "No recorded waits confirm these figures."
 	case !isGraded: // a backtest has its match in the headline
 		return "These caveats weigh most."
 	case check.NeverRun != nil:
 		return "The replay does not match the log: " + text.Count(check.NeverRun.Jobs, "job") + " never run in it."
 	}
 
-	wait, recorded, replayed := check.Figures()
-	if check.P95 != nil && check.MissedTier == nil {
-		wait, recorded, replayed = "p95 wait", check.P95.RecordedSeconds, check.P95.ReplaySeconds
-	}
-	figures := fmt.Sprintf("%s against %s", tableprint.Rounded(replayed), tableprint.Rounded(recorded))
+	wait, recorded, replayed := waitsOfCheck(check)
 	if check.MissedTier != nil { // the name of that wait is too long for a title
-		return "The replay does not match the highest tier's wait: " + figures + "."
+		wait = "wait of the highest tier"
 	}
-	return fmt.Sprintf("The replay %s the log: a %s of %s.", matchVerbs[record.Match(check.Match)], wait, figures)
+	const format = "The replay %s the log: the %s is %s in the replay, and %s in the log."
+	return fmt.Sprintf(format, matchVerbs[record.Match(check.Match)], wait, tableprint.Rounded(replayed), tableprint.Rounded(recorded))
 }
 
 // settlements says what would settle the usual doubts, for a reader who has no command line.
 var settlements = map[notice.Code]string{
+	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",
 	notice.MayPack:                  "Look at the scheduler's configuration.",
 	notice.FitsLoggedJobs:           "Plan again on the log of a busier month.",
 	notice.GroupsMiss:               "Set a target for those jobs too.",
@@ -93,7 +160,7 @@ func doubtsTable(doubts notice.List) *figure.Table {
 	}
 
 	ordered = ordered[:min(len(ordered), mostDoubts)]
-	t := &figure.Table{Header: []string{"caveat"}, Words: 2}
+	t := &figure.Table{Header: []string{"caveat"}, Words: 2, IsAiry: true}
 	for _, caveat := range plots.WithMarksOf(nil, lists.Map(ordered, notice.Note.ForPage)) {
 		t.Rows = append(t.Rows, []string{caveat})
 	}

@@ -73,7 +73,7 @@ func writePNG(w io.Writer, c *Chart) error {
 	width, height := c.size()
 	dots := dpiFor(width)
 	canvas := vgimg.NewWith(vgimg.UseWH(width*dpi/dots, height*dpi/dots), vgimg.UseDPI(int(dots)))
-	c.draw(draw.New(&roundingCanvas{newRaster(canvas)})) // scaled through the resolution
+	c.draw(draw.New(&roundingCanvas{numberingCanvas{newRaster(canvas), c.numbered}})) // scaled through the resolution
 	_, err := vgimg.PngCanvas{Canvas: canvas}.WriteTo(w)
 	return err
 }

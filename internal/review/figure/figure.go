@@ -21,6 +21,9 @@ type Chart struct {
 	Panels  []Panel
 	Columns int // of panels, filled row by row; 0 is one
 
+	// FirstIsLarge gives the first panel the left of the chart, and sets the others under each other at its right. Columns is then 1.
+	FirstIsLarge bool
+
 	// Width and Height are in inches. 0 means a width of 8, and a height at which no text is cut. What does not fit a stated size is
 	// drawn smaller.
 	Width, Height float64
@@ -28,6 +31,10 @@ type Chart struct {
 	Subtitle string // continues the title in smaller type; wrapped
 
 	Table *Table // in place of the panels, or under them
+	Tiles []Tile // stand to the right of the panels and the table
+
+	// Footnotes stand above the Caption, and give both the small type of a slide's foot. Each begins a line.
+	Footnotes []string
 
 	RangeName string // of the bands of lines and the ranges of bars, for the legend; optional
 

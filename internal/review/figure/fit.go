@@ -162,6 +162,11 @@ func (c *Chart) bodyHeight(width vg.Length, r room) (height vg.Length) {
 
 // panelsHeight includes the legend.
 func (c *Chart) panelsHeight(width vg.Length, r room) vg.Length {
+	if c.hasLargePanel() { // the small panels shrink into its height
+		large, _ := c.parts()
+		return large.panelsHeight(vg.Length(largeShare*width), r)
+	}
+
 	curve := r.onlyCurve
 	if c.rows() > 1 {
 		curve = r.oneOfSeveralCurves

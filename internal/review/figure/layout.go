@@ -41,18 +41,43 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	if hasFixedHeight {
 		fits = c.bodyFits
 	}
-	body := shrunk(canvas, fits)
+	body := c.drawTiles(canvas)
+	if c.Tiles != nil { // smaller type leaves the data the room that the tiles have taken
+		body = scaled(body, besideTiles)
+	}
+	body = shrunk(body, fits)
 	if c.Table != nil {
 		under := body
 		if c.Panels != nil {
 			under.Max.Y = body.Min.Y + c.Table.height(body.Size().X, c.prose(smallStyle))
-			body.Min.Y = under.Max.Y + gutter
+			body.Min.Y = under.Max.Y + gutter/2
 		}
 		c.Table.draw(under, c.prose(smallStyle))
 	}
-	if c.Table == nil || c.Panels != nil {
+	switch {
+	case c.hasLargePanel():
+		large, small := c.parts()
+		left, right := body, body
+		left.Max.X = body.Min.X + vg.Length(largeShare*body.Size().X)
+		right.Min.X = left.Max.X + gutter
+		large.drawPanels(large.drawLegend(shrunk(left, large.bodyFits)))
+		small.drawPanels(shrunk(right, small.bodyFits))
+	case c.Table == nil || c.Panels != nil:
 		c.drawPanels(c.drawLegend(body))
 	}
+}
+
+// largeShare is the part of the width that a large first panel has.
+const largeShare = 0.625
+
+func (c *Chart) hasLargePanel() bool { return c.FirstIsLarge && len(c.Panels) > 1 }
+
+// parts divides a chart with a large first panel into a chart of that panel, and a chart of the others.
+func (c *Chart) parts() (large, small *Chart) {
+	large, small = new(*c), new(*c)
+	large.Panels, small.Panels = c.Panels[:1], c.Panels[1:]
+	small.FirstIsLarge, small.RangeName = false, ""
+	return large, small
 }
 
 func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
@@ -61,8 +86,9 @@ func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	subtitle = newBlock(c.Subtitle, c.prose(textStyle(10.5, false, ink)), width)
 	caption = newBlock(c.Caption, c.prose(textStyle(smallSize, false, soft)), width)
 
-	if c.Table != nil && c.Table.Legend != nil {
-		return title, subtitle, c.captionWithLegend(width)
+	if c.Footnotes != nil {
+		subtitle = newBlock(c.Subtitle, c.prose(textStyle(9.5, false, ink)), width)
+		return title, subtitle, c.captionWithFootnotes(width)
 	}
 
 	// On a slide, a caption that nearly fits two lines takes smaller type instead of a third.
@@ -75,13 +101,13 @@ func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	return title, subtitle, caption
 }
 
-// captionWithLegend has the legend of the Table, and then the Caption.
-func (c *Chart) captionWithLegend(width vg.Length) block {
-	const size = 7.5 // which is 12.5 points on a page of 16:9
+// captionWithFootnotes has the Footnotes, and then the Caption.
+func (c *Chart) captionWithFootnotes(width vg.Length) block {
+	const size = 7 // which is nearly 12 points on a page of 16:9
 	style := c.prose(textStyle(size, false, soft))
 
 	all := newBlock("", style, width)
-	for _, entry := range slices.Concat(c.Table.Legend, []string{c.Caption}) {
+	for _, entry := range slices.Concat(c.Footnotes, []string{c.Caption}) {
 		all.lines = append(all.lines, wrapped(entry, style, width)...)
 	}
 	return all

@@ -56,7 +56,7 @@ func (c *Chart) pagesAt(scale vg.Length) (pages []*Chart) {
 // part returns a table with a range of the items, which are the rows and then the notes.
 func (t *Table) part(from, to int) *Table {
 	rows := len(t.Rows)
-	part := &Table{Words: t.Words, Legend: t.Legend, Rows: t.Rows[min(from, rows):min(to, rows)], Notes: slices.Clone(t.Notes[max(0, from-rows):max(0, to-rows)])}
+	part := &Table{Words: t.Words, IsAiry: t.IsAiry, Rows: t.Rows[min(from, rows):min(to, rows)], Notes: slices.Clone(t.Notes[max(0, from-rows):max(0, to-rows)])}
 	if len(part.Rows) > 0 {
 		part.Header = t.Header
 		part.Bold = lists.Map(t.Bold, func(row int) int { return row - from })

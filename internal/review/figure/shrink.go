@@ -25,7 +25,11 @@ func largestScale(size vg.Point, fits func(vg.Point) bool) vg.Length {
 
 // shrunk returns the same area on its largestScale.
 func shrunk(c draw.Canvas, fits func(vg.Point) bool) draw.Canvas {
-	scale := largestScale(c.Size(), fits)
+	return scaled(c, largestScale(c.Size(), fits))
+}
+
+// scaled returns the same area, in which all is drawn smaller by a factor.
+func scaled(c draw.Canvas, scale vg.Length) draw.Canvas {
 	if scale == 1 {
 		return c
 	}

@@ -14,12 +14,12 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 	for notes, wantPages := range map[int]int{3: 1, 30: 2} {
 		table := &Table{Header: []string{"", "work delay", "job delay of foundation-models-pretraining"}, Words: 1}
 		table.Rows = [][]string{{"today", "1h", "2h"}, {strings.Repeat("quotas recommendation-and-ranking=96, ", 5), "3h", "4h"}}
-		table.Legend = []string{"Delay: a term.", "Idle: a term."}
+		footnotes := []string{"Delay: a term.", "Idle: a term."}
 		for i := range notes {
 			table.Notes = append(table.Notes, Note{Text: fmt.Sprint("note ", i)})
 		}
 
-		pages := (&Chart{Title: "Figures", Table: table, Width: 40.0 / 3, Height: 7.5}).Paginate(11)
+		pages := (&Chart{Title: "Figures", Table: table, Footnotes: footnotes, Width: 40.0 / 3, Height: 7.5}).Paginate(11)
 		var drawn []string
 		for _, page := range pages {
 			texts := textsOf(t, page)
@@ -33,8 +33,8 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 				t.Error(clash)
 			}
 		}
-		if !slices.Contains(drawn, table.Legend[1]) {
-			t.Errorf("texts = %q, want a line for %q", drawn, table.Legend[1])
+		if !slices.Contains(drawn, footnotes[1]) {
+			t.Errorf("texts = %q, want a line for %q", drawn, footnotes[1])
 		}
 		if len(pages) != wantPages || !slices.Contains(drawn, "4h") || !slices.Contains(drawn, fmt.Sprint("note ", notes-1)) {
 			t.Errorf("%d notes give %d pages, want %d with all texts: %q", notes, len(pages), wantPages, drawn)

@@ -17,12 +17,9 @@ type Table struct {
 	Header []string
 	Rows   [][]string // none is longer than the Header
 	Words  int        // the number of leading columns that are aligned on the left
-	IsAiry bool       // there is room between the rows, as suits a few on a slide
+	IsAiry bool       // the rows and the columns spread over the room that a slide has
 	Bold   []int      // positions among the Rows
-	Spans  *Spans     // stand to the right of the Rows; may be nil
-	Tiles  []Tile     // stand above all else
 	Notes  []Note
-	Legend []string // explains the table in small type above the chart's caption; each entry begins a line
 }
 
 // Note is a paragraph beside a label, which may be "".
@@ -50,7 +47,6 @@ func (t *Table) widestStyle() text.Style {
 // columnWidths returns the widths of the columns. In a narrow area the headings take two lines, and the columns of words
 // wrap. If that does not suffice, the headings wrap at every word.
 func (t *Table) columnWidths(area vg.Length) []vg.Length {
-	area -= t.Spans.width()
 	if unwrapped := t.widthsFor(boldStyle.Width); widthOfColumns(unwrapped) <= area {
 		return unwrapped
 	}
@@ -101,13 +97,8 @@ func widthInTwoLines(heading string) vg.Length {
 	return least
 }
 
-func (t *Table) padding() vg.Length {
-	if t.IsAiry {
-		const roomOfSlide = 190
-		return min(1.8*tableRowStep, max(0, roomOfSlide/vg.Length(len(t.Rows)+1)-tableRowStep))
-	}
-	return 0
-}
+// The least and the most room between two rows.
+const leastPadding, mostPadding = vg.Length(2), vg.Length(24)
 
 func (t *Table) column(i int) (cells []string) {
 	for _, row := range t.Rows {
@@ -141,17 +132,17 @@ func (t *Table) labelWidth() vg.Length {
 
 // width is the least at which no word is split.
 func (t *Table) width() vg.Length {
-	return max(widthOfColumns(t.columnWidths(0))+t.Spans.width(), t.labelWidth()+leastNote, t.tilesWidth())
+	return max(widthOfColumns(t.columnWidths(0)), t.labelWidth()+leastNote)
 }
 
 func (t *Table) rowsHeight(width vg.Length) vg.Length {
 	if len(t.Rows) == 0 {
 		return 0
 	}
-	widths, height := t.columnWidths(width), gutter/2+t.padding()/2
+	widths, height := t.columnWidths(width), gutter/2
 	for _, cells := range append([][]string{t.Header}, t.Rows...) {
 		_, own := t.cellLines(cells, widths)
-		height += own + t.padding()
+		height += own + leastPadding
 	}
 	return height
 }
@@ -163,7 +154,7 @@ func (t *Table) paragraphs(width vg.Length, style text.Style) []block {
 }
 
 func (t *Table) height(width vg.Length, ofNotes text.Style) vg.Length {
-	height := t.tilesHeight() + t.rowsHeight(width)
+	height := t.rowsHeight(width)
 	for i, paragraph := range t.paragraphs(width, ofNotes) {
 		height += t.gapAbove(i) + paragraph.height() + noteGap
 	}
@@ -179,12 +170,9 @@ func (t *Table) gapAbove(note int) vg.Length {
 }
 
 func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
-	t.drawTiles(c)
-	c.Max.Y -= t.tilesHeight()
 	if len(t.Rows) > 0 {
-		t.drawRows(c)
+		c.Max.Y = t.drawRows(c) - gutter/2
 	}
-	c.Max.Y -= t.rowsHeight(c.Size().X)
 
 	for i, paragraph := range t.paragraphs(c.Size().X, ofNotes) {
 		c.Max.Y -= t.gapAbove(i)
@@ -195,14 +183,32 @@ func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
 	}
 }
 
-func (t *Table) drawRows(c draw.Canvas) {
-	widths, top := t.columnWidths(c.Size().X), c.Max.Y-t.padding()
-	drawRow := func(cells []string, style text.Style) {
+// drawRows returns the height at which the rows end.
+func (t *Table) drawRows(c draw.Canvas) (bottom vg.Length) {
+	widths := t.columnWidths(c.Size().X)
+	padding, gap, right := leastPadding, gutter, c.Min.X+widthOfColumns(widths)
+	if t.IsAiry {
+		spare := c.Size().Y - t.height(c.Size().X, smallStyle)
+		padding = min(mostPadding, leastPadding+max(0, spare)/vg.Length(len(t.Rows)+1))
+		gap += max(0, c.Max.X-right) / vg.Length(max(1, len(widths)-1))
+		if t.Words >= len(widths) { // words stay near each other
+			gap = min(gap, 3*gutter)
+		}
+		right = c.Max.X
+	}
+
+	top := c.Max.Y
+	drawRow := func(cells []string, style text.Style, rule draw.LineStyle, isMarked bool) {
 		style.YAlign = draw.YCenter
 		lines, height := t.cellLines(cells, widths)
+		end := top - height - padding
+		if isMarked {
+			fill(c, vg.Rectangle{Min: vg.Point{X: c.Min.X - 3, Y: end}, Max: vg.Point{X: right + 3, Y: top}}, markedRow)
+		}
+
 		left := c.Min.X
 		for i := range cells {
-			at := vg.Point{X: left, Y: top - tableRowStep/2}
+			at := vg.Point{X: left, Y: top - padding/2 - tableRowStep/2}
 			if i >= t.Words {
 				style.XAlign = draw.XRight
 				at.X += widths[i]
@@ -211,24 +217,22 @@ func (t *Table) drawRows(c draw.Canvas) {
 				write(c, style, at, line)
 				at.Y -= rowStep
 			}
-			left += widths[i] + gutter
+			left += widths[i] + gap
 		}
-		top -= height + t.padding()
+		c.StrokeLine2(rule, c.Min.X, end, right, end)
+		top = end
 	}
 
-	drawRow(t.Header, textStyle(smallSize, false, soft))
-	rule := top + t.padding()/2
-	c.StrokeLine2(draw.LineStyle{Color: soft, Width: 0.5}, c.Min.X, rule, c.Min.X+widthOfColumns(widths), rule)
-
-	var middles []vg.Length
-
+	drawRow(t.Header, textStyle(smallSize, false, soft), draw.LineStyle{Color: soft, Width: 0.5}, false)
 	for i, row := range t.Rows {
-		style := smallStyle
-		if slices.Contains(t.Bold, i) {
+		style, isBold := smallStyle, slices.Contains(t.Bold, i)
+		if isBold {
 			style = boldStyle
 		}
-		middles = append(middles, top-tableRowStep/2)
-		drawRow(row, style)
+		drawRow(row, style, draw.LineStyle{Color: faint, Width: 0.5}, isBold)
 	}
-	t.Spans.draw(draw.Crop(c, widthOfColumns(widths)+gutter, 0, 0, 0), middles, t.Bold)
+	return top
 }
+
+// markedRow is the colour behind a bold row.
+var markedRow = rgb(226, 239, 249)

@@ -1,7 +1,6 @@
 package htmlreport
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -35,7 +34,8 @@ func TestANoteAppearsOnce(t *testing.T) {
 	var p Page
 	var page strings.Builder
 	p.addAnswer(a)
-	if err := errors.Join(p.open(a, &plots.Chart{Chart: figure.Chart{Panels: []figure.Panel{{}}}}), p.Write(&page)); err != nil {
+	p.open(a, &plots.Chart{Chart: figure.Chart{Panels: []figure.Panel{{}}}})
+	if err := p.Write(&page); err != nil {
 		t.Fatal(err)
 	}
 	for _, words := range []string{"volumes", "sidecars", "log is odd", "lesser thing", "Kueue"} {

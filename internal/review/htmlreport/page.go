@@ -60,6 +60,8 @@ type Page struct {
 	plan      *planView     // replaces the sections
 	others    []deck.Result // of the further folders of a review
 	isOfSweep bool
+	isOfDemo  bool              // it has its own story, and so no slides
+	isDrawn   bool              // the pictures of its slides
 	rowNames  map[string]string // by the labels of the policies; see rowName
 }
 
@@ -112,17 +114,21 @@ func (p *Page) IsOfPlanOrSweep() bool { return p.plan != nil || p.isOfSweep }
 
 // FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.
 func (p *Page) FirstChart() *figure.Chart {
-	if p.Opening == nil || p.Opening.charts == nil {
+	if p.Opening == nil {
 		return nil
 	}
-	return plots.Slide{Chart: p.Opening.charts[0], Answer: p.Opening.answer, IsFirst: true}.Alone()
+	first := p.result("").FirstChart()
+	if first == nil {
+		return nil
+	}
+	return plots.Slide{Chart: first, Answer: p.Opening.answer, IsFirst: true}.Alone()
 }
 
 // Answer returns that which FirstChart shows. The page must have such a chart.
 func (p *Page) Answer() *answer.Answer { return p.Opening.answer }
 
-// Deck returns the story of the page as slides.
-func (p *Page) Deck() []*figure.Chart { return p.review().Deck() }
+// Slides returns the deck with which the page opens, and its appendix.
+func (p *Page) Slides() []*deck.Slide { return p.review().Slides() }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {

@@ -65,9 +65,7 @@ func TestTheSavedPictureNamesAStepWithoutItsTable(t *testing.T) {
 
 func TestTheSavedPictureHasTheGuessesBehindItsHeadline(t *testing.T) {
 	p := &Page{timeline: &timeline{}}
-	if err := p.open(&answer.Answer{Brief: &answer.Brief{Assumed: answer.Plain("7:1 uplinks")}}); err != nil {
-		t.Fatal(err)
-	}
+	p.open(&answer.Answer{Brief: &answer.Brief{Assumed: answer.Plain("7:1 uplinks")}})
 	if got := p.timeline.qualifications; !strings.Contains(got, "7:1 uplinks") {
 		t.Errorf("qualifications = %q, want the uplinks", got)
 	}

@@ -13,7 +13,7 @@ func Several(folders []string, pages []*Page) *Page {
 	lead := pages[at]
 	for i, other := range pages {
 		if i != at {
-			lead.others = append(lead.others, other.Opening.result(folders[i]))
+			lead.others = append(lead.others, other.result(folders[i]))
 		}
 	}
 	return lead
@@ -21,5 +21,5 @@ func Several(folders []string, pages []*Page) *Page {
 
 // review has the page's own result first.
 func (p *Page) review() deck.Review {
-	return append(deck.Review{p.Opening.result("")}, p.others...)
+	return append(deck.Review{p.result("")}, p.others...)
 }

@@ -1,7 +1,8 @@
 package htmlreport
 
 import (
-	"github.com/gangplan/gangplan/internal/base/lists"
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/deck"
@@ -15,16 +16,31 @@ type storySection struct {
 	Table              *answer.Table
 }
 
-// addStory lets the sections of the deck follow the decision, if the page is a review of a log. They take the place of the
-// opening's further charts, of which it keeps those of the deck's appendix, and the demand in the replay.
+// addStory draws the slides of the deck. The opening is the first slide with the table of the options, and the other slides follow it.
+// The charts that no slide has come last.
 func (p *Page) addStory() error {
 	o := p.Opening
-	if isReview := o != nil && (o.facts.LookBack != nil || p.plan != nil || p.others != nil); !isReview || p.Story != nil {
+	if o == nil || p.isDrawn || p.isOfDemo {
 		return nil
 	}
+	p.isDrawn = true
+	story := p.review().Story()
 
-	review := p.review()
-	for _, s := range review.Story() {
+	o.Figures = story[0].Tiles
+	if first := story[0].Chart; first != nil {
+		drawn, err := pictureOf(plots.Slide{Chart: first, Answer: o.answer, IsFirst: true})
+		if err != nil {
+			return err
+		}
+		o.Lead = []picture{drawn}
+	}
+
+	for _, s := range story[1:] {
+		repeatsTable := s.Kind == deck.OptionsSlide && p.others == nil
+		repeatsCaveats := s.Kind == deck.TrustSlide && s.Chart == nil
+		if repeatsTable || repeatsCaveats {
+			continue
+		}
 		own, err := storySectionOf(s)
 		if err != nil {
 			return err
@@ -32,12 +48,11 @@ func (p *Page) addStory() error {
 		p.Story = append(p.Story, own)
 	}
 
-	o.Chart = nil
-	for _, c := range append(review.Appendix(), lists.Filter(o.charts, (*plots.Chart).IsOfReplayedDemand)...) {
-		if len(o.charts) > 0 && c.DrawsSameAs(o.charts[0]) { // it stands under the headline
+	for _, c := range o.charts {
+		if isToldBy(story, c) {
 			continue
 		}
-		drawn, err := pictureOfChart(c, &c.Chart)
+		drawn, err := pictureOf(plots.Slide{Chart: c, Answer: o.answer})
 		if err != nil {
 			return err
 		}
@@ -46,15 +61,30 @@ func (p *Page) addStory() error {
 	return nil
 }
 
-func storySectionOf(s *deck.Section) (storySection, error) {
-	own := storySection{Title: s.Title, Words: s.Words, Foot: s.Foot}
+// isToldBy reports whether some slide has a chart, or has the same facts in another chart.
+func isToldBy(story []*deck.Slide, c *plots.Chart) bool {
+	return slices.ContainsFunc(story, func(s *deck.Slide) bool {
+		switch {
+		case s.Chart == c:
+			return true
+		case c.Topic == plots.OnTeams:
+			return s.Kind == deck.TeamsSlide || s.Chart != nil && s.Chart.Topic == plots.OnTeams
+		case c.Topic == plots.OnDemand && c.IsOfLog() && len(c.Panels) == 1:
+			return s.Kind == deck.PeriodSlide
+		}
+		return false
+	})
+}
+
+func storySectionOf(s *deck.Slide) (storySection, error) {
+	own := storySection{Title: s.Title, Words: s.Words, Foot: plots.JoinSentences(s.Terms, s.Foot)}
 	if t := s.Table; t != nil {
 		own.Table = &answer.Table{Grid: tableprint.Grid{Header: t.Header, Rows: t.Rows, Words: t.Words, Recommended: t.Bold}}
 	}
 	if s.Chart == nil {
 		return own, nil
 	}
-	drawn, err := pictureOfChart(s.Chart, s.Slide())
+	drawn, err := pictureOfChart(s.Chart, s.Page())
 	own.Picture = []picture{drawn}
 	return own, err
 }

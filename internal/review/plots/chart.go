@@ -21,24 +21,25 @@ type Chart struct {
 	figure.Chart
 
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
-	Topic   Topic                  // decides whether the appendix of a deck has the chart, and where
+	Topic   Topic                  // decides on which slide of a deck the chart can stand
 	demands []drawnDemand          // of the panels of the kind demand
 
 	BesideLog *Chart // the waits of the teams in the log and in today's replay; nil for any other chart
 
-	LacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
-	HasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
-	ShowsChange    bool     // it has the teams under two setups
-	hasFlags       bool     // on the cells to which a caveat points
-	isOfLog        bool     // it has no simulated wait, so the match of the replay does not matter
-	titleIsOfLog   bool     // its finding begins with recorded waits, which no what-if changes
-	Terms          []string // explain the words in its cells, for the last page
+	LacksFinding bool     // a deck leaves it out, as it has only zeros or no difference
+	HasEveryRow  bool     // of its answer, so that a deck needs no table of them
+	MustLead     bool     // it shows its answer better than the teams or the causes of waiting would
+	hasFlags     bool     // on the cells to which a caveat points
+	isOfLog      bool     // it has no simulated wait, so the match of the replay does not matter
+	titleIsOfLog bool     // its finding begins with recorded waits, which no what-if changes
+	Terms        []string // explain the words in its cells, for the foot of a slide
 
 	// These serve a chart that shows the headline.
-	addedCost     string   // of its purchase, for 30 days; "" without one
-	namesNoSize   bool     // although the chart has several
-	holdsIfPacked bool     // it advises neither nodes nor packing, so the doubt whether pods are packed cannot reverse it
-	reservations  []string // answer what a reader of the chart would object to it
+	SideEffects   []*ranking.Figure // that have a panel
+	addedCost     string            // of its purchase, for 30 days; "" without one
+	namesNoSize   bool              // although the chart has several
+	holdsIfPacked bool              // it advises neither nodes nor packing, so the doubt whether pods are packed cannot reverse it
+	reservations  []string          // answer what a reader of the chart would object to it
 
 	// A slide keeps these sentences of the caption.
 	Basis           string   // the replays from which the values come
@@ -47,7 +48,7 @@ type Chart struct {
 	onFinding       string   // a remark that only goes with the finding, which a page does not print
 }
 
-// A Topic says what a chart is about. The appendix of a deck orders its charts by their topics.
+// A Topic says what a chart is about.
 type Topic int
 
 const (
@@ -106,6 +107,9 @@ func (c *Chart) remark(all ...string) {
 	c.Remarks = append(c.Remarks, answer.SentencesOf(all...)...)
 }
 
+// Remark is remark for the charts of package deck.
+func (c *Chart) Remark(all ...string) { c.remark(all...) }
+
 func (c *Chart) setBasis(basis string) {
 	c.Basis = JoinSentences(basis)
 	c.explain(basis)
@@ -139,7 +143,7 @@ func (c *Chart) showsFirstOf(replays int) {
 // ForPhone returns a chart with its panels under each other.
 func ForPhone(wide *Chart) *figure.Chart {
 	c := wide.Chart
-	c.Width, c.Height, c.Columns = phoneInches, 0, 1
+	c.Width, c.Height, c.Columns, c.FirstIsLarge = phoneInches, 0, 1, false
 	c.Panels = slices.Clone(c.Panels)
 
 	// Panels side by side share the names of their rows.
@@ -172,8 +176,11 @@ func ForPhone(wide *Chart) *figure.Chart {
 	return &c
 }
 
-// IsOfReplayedDemand reports whether the chart has the GPUs that a replay's jobs ask for, which a page keeps and a deck does not.
-func (c *Chart) IsOfReplayedDemand() bool { return c.Topic == OnDemand && !c.isOfLog }
+// IsOfLog reports whether the chart has no simulated wait.
+func (c *Chart) IsOfLog() bool { return c.isOfLog }
+
+// Reservations returns the sentences that answer what a reader of the chart would object to the headline.
+func (c *Chart) Reservations() []string { return c.reservations }
 
 // DrawsSameAs reports whether two charts have one question and one finding.
 func (c *Chart) DrawsSameAs(other *Chart) bool {

@@ -72,6 +72,7 @@ func effectOfSweep(r *sweep.Review, check *metrics.LogCheck) (*EffectCharts, err
 // effectCharts takes the runs of both sides for the chart of the demand, which it leaves out if one is missing.
 func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.EffectSide, pair []Run) (*EffectCharts, error) {
 	c := &EffectCharts{Figures: effectBars(e, sides), Teams: effectTeams(e, check)}
+	c.Figures.MustLead = len(sides) > 2 // the teams have only one of several what-ifs
 	if len(pair) < 2 {
 		return c, nil
 	}
@@ -87,7 +88,7 @@ func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.Ef
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
-		c.Figures.LacksFinding = c.hasOutage // the first slide then has the time line, and those figures in its title
+		c.Demand.MustLead = c.hasOutage
 	}
 	return c, nil
 }
@@ -174,20 +175,8 @@ func rowsOfEffect(e *ranking.Effect) []row {
 	return []row{{e.After.Setup, "with " + e.Change}, {e.Before.Setup, e.Before.Name}}
 }
 
-// effectTeams has the job delays that the headline quotes.
+// effectTeams draws the teams of today's cluster. It is nil unless there are several.
 func effectTeams(e *ranking.Effect, check *metrics.LogCheck) *Chart {
-	rows := rowsOfEffect(e)
-	if lacksTeams(rows[0]) {
-		return nil
-	}
-	before, after := meanTeams(rows[1], todayStyle), meanTeams(rows[0], decidedStyle)
-	before.name, after.name = e.Before.Name, e.After.Name
-	for i, own := range after.teams {
-		after.teams[i].isLevel = e.IsLevel(own.name)
-	}
-
-	c := (&teamComparison{rows: []teamRow{before, after}, check: check, isChange: true, withJobDelays: true}).chart()
-	c.showsTeamsOf(rows[:1])
-	c.remarkOnOverload(overloadedOf(rows))
-	return c
+	today := row{&ranking.Candidate{Name: e.Before.Name, Runs: e.Before.Setup.Runs}, e.Before.Name}
+	return teamsOfRows([]row{today}, &teamComparison{check: check})
 }

@@ -39,12 +39,12 @@ func TestTheQueueRecoversOnceItIsAsShortAsToday(t *testing.T) {
 	}
 }
 
-func TestADeckDoesNotRepeatTheFiguresOfAnOutageInBars(t *testing.T) {
+func TestTheTimeLineOfAnOutageLeads(t *testing.T) {
 	side := func(downGPUHours float64) *ranking.Candidate {
 		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: metricValues("window.gpu_hours.down", downGPUHours)}}}
 	}
 
-	for gpusInSecondHour, isRepeat := range map[float64]bool{0: true, 8: false} {
+	for gpusInSecondHour, want := range map[float64]bool{0: true, 8: false} {
 		e := ranking.NewEffect("a change", side(0), side(8-gpusInSecondHour))
 		today := runOfModels("today", map[string][3]float64{"a": {8, 8, 8}})
 		whatIf := runOfModels("what-if", map[string][3]float64{"a": {8, gpusInSecondHour, 8}})
@@ -53,8 +53,8 @@ func TestADeckDoesNotRepeatTheFiguresOfAnOutageInBars(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if charts.Figures.LacksFinding != isRepeat {
-			t.Errorf("with %v of 8 GPUs up, the bars are left out = %t, want %t", gpusInSecondHour, !isRepeat, isRepeat)
+		if got := charts.InOrder()[0]; (got == charts.Demand && got.MustLead) != want {
+			t.Errorf("with %v of 8 GPUs up, %q leads, want the time line: %t", gpusInSecondHour, got.Title, want)
 		}
 	}
 }

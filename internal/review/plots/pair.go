@@ -23,12 +23,9 @@ type Pair struct {
 	stored []Run             // those of the rows that have their demand, in the same order
 	shared string            // the values of both rows that today's cluster lacks, as "with 16 nodes"
 	check  *metrics.LogCheck // may be nil
-	target float64           // as in teamComparison
 
 	cause ranking.UnchangedCause // that which the headline gives
 
-	isWhatIf   bool // the scenario of both rows differs from the cluster of the log
-	keepsToday bool // the site has the second row already
 	overloaded []row
 }
 
@@ -41,8 +38,7 @@ func namesRow(a *answer.Answer) bool {
 
 // PairOfRuns takes the finding on some runs, its answer, and those of the runs that are stored.
 func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pair {
-	p := &Pair{check: a.Brief.Check, cause: ranking.UnchangedCauseIn(f), isWhatIf: a.Brief.WhatIf.Changes != nil}
-	p.keepsToday = ranking.KeepsStartingRow(f)
+	p := &Pair{check: a.Brief.Check, cause: ranking.UnchangedCauseIn(f)}
 	_, p.rows = rowsOfRuns(f)
 	slices.Reverse(p.rows)
 
@@ -50,7 +46,7 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 	if steps != nil && !namesRow(a) {
 		p.rows = p.rows[:1]
 	}
-	if steps != nil && steps.BeginsAtToday() && !p.isWhatIf {
+	if steps != nil && steps.BeginsAtToday() && a.Brief.WhatIf.Changes == nil {
 		p.rows[0].where = todaysPlace
 	}
 	p.overloaded = overloadedOf(p.rows)
@@ -91,8 +87,7 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 		setups = setups[len(setups)-1:]
 	}
 
-	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check, target: r.BoundOf(p95Wait)}
-	p.isWhatIf = a.Brief.WhatIf.Changes != nil
+	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check}
 	for _, s := range slices.Backward(setups) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
 		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
@@ -138,11 +133,9 @@ func (p *Pair) add(r row, run Run) {
 	p.stored = append(p.stored, run)
 }
 
-func (p *Pair) isAsLogged() bool { return !p.isWhatIf && p.shared == "" }
-
 // Teams returns the chart of the teams under both rows, or nil if the rows have not stored several teams.
 func (p *Pair) Teams() *Chart {
-	c := teamsOfRows(p.rows, &teamComparison{check: p.check, target: p.target, isAsLogged: p.isAsLogged(), keepsToday: p.keepsToday})
+	c := teamsOfRows(p.rows, &teamComparison{check: p.check})
 	if c != nil {
 		p.qualify(c, p.rows)
 	}

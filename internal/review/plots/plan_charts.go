@@ -11,72 +11,21 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
 // This file has the charts that follow the curve of a plan. A plan keeps no run, so they draw the sums that it stores.
 
-// decisionName names the setup after the decision, and is "" unless the headline has one that differs from today's.
-func decisionName(p *plan.Plan) string {
-	isDecided := !p.HasEarlierStep() && !leadsWithSchedule(p.Opening) && p.Answer().Lead() == answer.DecisionLeads
-	differsFromToday := p.Kind != answer.Keep || p.WhatIf != nil
-	if !isDecided || !differsFromToday {
-		return ""
-	}
-
-	name := "after the decision"
-	switch {
-	case p.IsWhole:
-		name = withoutHeadroom
-	case p.MakesChanges():
-		name = changedName(p)
-	}
-	if p.WhatIf != nil {
-		name = "the what-if: " + name
-	}
-	return name
-}
-
 func changedName(p *plan.Plan) string {
 	return ranking.SetupName(p.Input.Policy, advise.NamesOf(slices.Concat(p.Changes, p.SetAside)))
 }
 
-// underWhatIf begins a sentence on the plan's sizes with the changes that they have, and today's cluster lacks.
-func underWhatIf(p *plan.Plan, sentence string) string {
-	s := answer.Statement{Sentences: answer.Decision.Of(sentence)}
-	if p.WhatIf != nil {
-		s.WhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords)
-	}
-	return s.String()
-}
-
-// PlanTeams draws the teams today and after the decision. It is nil unless the plan has stored several.
+// PlanTeams draws the teams of today's cluster. It is nil unless the plan has stored several.
 func PlanTeams(p *plan.Plan) *Chart {
-	// Only the second row has the what-if. A title that left it out would blame the plan for what it does.
-	before, after := "", underWhatIf(p, "With the plan")
-	if p.WhatIf != nil {
-		before = todaysPlace
-	}
-
-	rows := teamsOn("today", before, todayStyle, p.Today.Teams)
-	if name := decisionName(p); name != "" {
-		rows = append(rows, teamsOn(name, after, decidedStyle, p.TeamsAfter)...)
-	}
-	if keepsNodes := len(rows) == 2 && p.TeamsAfter.Nodes == p.Today.Teams.Nodes; keepsNodes {
-		rows[0].name, rows[0].where = "today", todaysPlace
-		rows[1].name, rows[1].where = decisionName(p), after
-	}
-
-	t := &teamComparison{rows: rows, check: p.Check}
-	if p.Metric == p95Wait {
-		t.target = p.Bound
-	}
-	return t.storedChart()
+	return storedTeams(teamsOn("today", "", todayStyle, p.Today.Teams), p.Check, false)
 }
 
 // PlanDemand draws the weekly means of the demand. It is nil without them.
@@ -220,6 +169,8 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	axis, unit := figure.Axis{Label: "days of the log"}, float64(day)
 	if dated := withDates(timeAxis(p.Periods[len(p.Periods)-1].To), p.Begins); dated.Ticks != nil {
 		axis, unit = dated, 1
+	} else if back := p.LookBack; back != nil && back.FromDay > 0 {
+		axis.Label = fmt.Sprintf("days since day %d of the log", back.FromDay)
 	}
 	for i := range layers {
 		layers[i].Values = make([]float64, len(p.Periods))

@@ -2,14 +2,12 @@ package plots
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestAllThatAnAnswerCallsUnexplainedIsOneLayer(t *testing.T) {
@@ -27,20 +25,6 @@ func TestAllThatAnAnswerCallsUnexplainedIsOneLayer(t *testing.T) {
 		p.Causes, p.QuotaShare, p.Unexplained = c.causes, c.quotaShare, &metrics.Cause{}
 		if _, got := causeLayers(p); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the parts are in the layers %v, want %v", name, got, c.want)
-		}
-	}
-}
-
-func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
-	for _, whatIf := range []*plan.WhatIf{nil, {Changes: []string{"twice the demand"}}} {
-		p := purchase()
-		p.WhatIf = whatIf
-		p.Today.Teams = &size.Teams{Nodes: 32, Teams: []metrics.Team{{Name: "a", P95: new(3600.0)}, {Name: "b", P95: new(60.0)}}}
-		p.TeamsAfter = &size.Teams{Nodes: 48, Teams: []metrics.Team{{Name: "a", P95: new(36000.0)}, {Name: "b", P95: new(60.0)}}}
-
-		title := PlanTeams(p).Finding()
-		if isNamed := strings.HasPrefix(title, "With twice the demand"); isNamed != (whatIf != nil) {
-			t.Errorf("with the what-if %v, the title is %q", whatIf, title)
 		}
 	}
 }

@@ -82,8 +82,8 @@ const (
 )
 
 var kindsOfPage = []Kind{
-	{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where", "metric"}},
-	{Name: ReviewKind, Doc: "a deck of slides as PDF: the answer, its main charts, and its table with the caveats", Takes: []string{"where", "metric"}},
+	{Name: AnswerKind, Doc: "the chart of the deck's first slide, with the answer as its title", Takes: []string{"where", "metric"}},
+	{Name: ReviewKind, Doc: "a deck of slides for a review, as PDF, or as Markdown with pictures", Takes: []string{"where", "metric"}},
 }
 
 var kinds = []Kind{

@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"fmt"
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -23,7 +22,7 @@ func scheduleChart(o *answer.Opening) *Chart {
 	first := months[0]
 	today := *first.Nodes - *first.NodesToBuy
 
-	p := figure.Panel{Y: figure.Axis{Label: "nodes", Whole: true}}
+	p := figure.Panel{Y: figure.Axis{Label: "nodes in all", Whole: true}}
 	p.X = figure.Axis{Label: "the day by which the nodes are needed", Min: -0.25, Max: float64(len(months)) + 0.05}
 	p.X.Format = func(at float64) string { return months[max(0, min(len(months)-1, int(at)))].By }
 	for at := range months {
@@ -44,7 +43,7 @@ func scheduleChart(o *answer.Opening) *Chart {
 			line.Points = append(line.Points, point)
 			if *nodes > owned {
 				line.Marks = append(line.Marks, point)
-				line.Texts = append(line.Texts, fmt.Sprintf("%d (+%d)", *nodes, *nodes-owned))
+				line.Texts = append(line.Texts, text.Count(*nodes, "node"))
 			}
 			owned = *nodes
 		}
@@ -58,5 +57,8 @@ func scheduleChart(o *answer.Opening) *Chart {
 	} else {
 		addLine("nodes to have", decidedStyle, func(month answer.DatedPurchase) *int { return month.Nodes })
 	}
-	return NewChart("The nodes to have in each month", "Each month is sized for the demand at its end.", p)
+	c := NewChart("The nodes to have in each month", "", p)
+	c.remark("Each month is sized for the demand at its end.")
+	c.HasEveryRow = true
+	return c
 }

@@ -78,7 +78,7 @@ func packsPods(change advise.Advice) bool {
 func (s *sizePanel) markSizeWithoutChanges(p *plan.Plan, nodes int) {
 	s.curves[0].label(float64(nodes))
 	if p.MakesChanges() && nodes > max(p.Nodes.Today, p.After.Nodes) {
-		s.markNodes("needed without a change", nodes)
+		s.markNodes("without a change", nodes)
 	}
 }
 
@@ -134,7 +134,9 @@ func (s *sizePanel) chooseDecided(p *plan.Plan, decided *sizeCurve) {
 		s.choosePlanned(decided, waitOf(p.After), planned, withoutHeadroom, " with headroom")
 	default:
 		s.chooseNodes(waitOf(p.After), today, s.markSmallerPurchase(p))
-		if safer := file.Or(p.Nodes.WithHeadroom, 0); safer > p.After.Nodes && *p.Nodes.ToBuy > 0 && !p.BuysOffer() && !p.DefaultTarget {
+		safer := file.Or(p.Nodes.WithHeadroom, 0)
+		isNamed := file.Or(p.Nodes.ToBuy, 0) > 0 || p.Odds != nil // by the headline
+		if safer > max(p.After.Nodes, today) && isNamed && !p.BuysOffer() && !p.DefaultTarget {
 			s.markNodes(saferName, safer)
 		}
 	}

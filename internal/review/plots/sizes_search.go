@@ -154,16 +154,10 @@ func (s *sizePanel) chooseSearched(a *size.Answer, f *size.PolicyResult, c *size
 	}
 }
 
-// SearchTeams draws the teams on today's nodes and on the chosen ones. It is nil unless one policy has several teams.
+// SearchTeams draws the teams on today's nodes. It is nil unless one policy has several teams.
 func SearchTeams(a *size.Answer) *Chart {
 	if len(a.Policies) > 1 {
 		return nil
 	}
-	f := &a.Policies[0]
-	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
-	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther && f.Obstacle == "" && !leadsWithSchedule(a.Opening) && a.Answer().Lead() == answer.DecisionLeads {
-		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
-	}
-	return storedTeams(rows, a.Check, a.IsWhatIf)
+	return storedTeams(teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, a.Policies[0].TeamsToday), a.Check, a.IsWhatIf)
 }

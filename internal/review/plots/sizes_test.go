@@ -158,26 +158,13 @@ func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
 	p.Today.Teams = &size.Teams{Teams: []metrics.Team{{Name: "a", P95: new(90.0)}, {Name: "b", P95: new(80.0)}}}
 	p.TeamsAfter = &size.Teams{Teams: []metrics.Team{{Name: "b", P95: new(78.0)}, {Name: "a", P95: new(89.0)}}}
 
-	waits := ForPhone(PlanTeams(p)).Panels[1].Bars
+	waits := ForPhone(storedTeams(slices.Concat(teamsOn("a", "", 0, p.Today.Teams), teamsOn("b", "", 1, p.TeamsAfter)), nil, false)).Panels[1].Bars
 	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [89 78]")
 }
 
 func TestALabelHasTheUnitOfTheTableWhateverTheAxis(t *testing.T) {
 	wait := sizePoint{value: &audit.Range{Low: 41, High: 580}, isRange: true}
 	wantText(t, "a wait and its target", sprint(wait.label(tableprint.Rounded), level{sweep.TargetLevel, 600}.timeText()), "41s to 9.7m target: 10m")
-}
-
-func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
-	today, after := &size.Teams{Nodes: 32}, &size.Teams{Nodes: 48}
-	p := purchase()
-	p.Today.Teams, p.TeamsAfter, p.BeforeBuying = today, after, "Look for drained nodes."
-	a := &size.Answer{Policies: []size.PolicyResult{{TeamsToday: today, TeamsAfter: after, Obstacle: plan.Unconfirmed}}}
-
-	for name, c := range map[string]*Chart{"plan": PlanTeams(p), "size": SearchTeams(a)} {
-		if layers := c.Panels[1].Bars.Layers; len(layers) != 1 {
-			t.Errorf("%s: layers = %v, want only today's", name, layers)
-		}
-	}
 }
 
 func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {

@@ -52,23 +52,20 @@ func summaryOfRuns(in *runSet, o *Options) (*Chart, error) {
 	if o.X != "" {
 		return nil, errors.New("--x chooses an axis of a sweep, got runs")
 	}
-	return runsSummary(in.ranking, false), nil
+	return runsSummary(in.ranking), nil
 }
 
-// RunsSummary draws what the answer on some runs does to the other figures of its brief.
-func RunsSummary(f *ranking.Finding) *Chart { return runsSummary(f, true) }
-
-// runsSummary draws the side effects of the rows of the brief. With onlyChanges, it draws just those that the answer changes.
-func runsSummary(f *ranking.Finding, onlyChanges bool) *Chart {
+// runsSummary draws the side effects of the rows of the brief.
+func runsSummary(f *ranking.Finding) *Chart {
 	if e := ranking.EffectIn(f); e != nil && e.Leads {
 		named := func(side ranking.EffectSide) *ranking.Candidate {
 			return &ranking.Candidate{Name: side.Name, Runs: side.Setup.Runs}
 		}
-		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e), onlyChanges)
+		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e))
 	}
 
 	all, compared := rowsOfRuns(f)
-	c := summaryBars(all, compared, onlyChanges)
+	c := summaryBars(all, compared)
 	if steps := ranking.StepsIn(f); steps != nil {
 		c.remark(steps.WhatIfLegend(nil)...)
 	}
@@ -76,25 +73,16 @@ func runsSummary(f *ranking.Finding, onlyChanges bool) *Chart {
 }
 
 // summaryBars draws as many of some candidates as fit. Its title compares one or two rows.
-func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Chart {
+func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
 	figures := shownAmong(all, sideEffects...)
-	hasFigures := figures != nil
-	if !hasFigures { // the user may have asked for this kind
+	if figures == nil { // the user may have asked for this kind
 		figures = []*ranking.Figure{ranking.Idle, ranking.Requeues}
 	}
 
 	var comparisons []comparison
-	var changed []*ranking.Figure
 	for _, f := range figures {
 		q := quantityOfFigure[f]
-		own := q.compare(lists.Map(compared, q.read))
-		comparisons = append(comparisons, own)
-		if !own.isLevel {
-			changed = append(changed, f)
-		}
-	}
-	if onlyChanges && changed != nil {
-		figures = changed
+		comparisons = append(comparisons, q.compare(lists.Map(compared, q.read)))
 	}
 
 	panels := sideEffectPanels(all, figures)
@@ -105,7 +93,6 @@ func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Ch
 	c.remarkOnOverload(overloadedOf(compared))
 
 	c.finding = changesIn(comparisons, "")
-	c.LacksFinding = !hasFigures || c.finding == nil || len(compared) < 2
 	if c.finding == nil {
 		c.finding = comparisons[0].sentences("")
 	}
@@ -135,7 +122,7 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	if slices.ContainsFunc(all, func(c *ranking.Candidate) bool { return strings.HasPrefix(c.Name, "+ ") }) {
 		c.remark("A row with + adds to the row above.")
 	}
-	c.HasSideEffects = true
+	c.SideEffects, c.HasEveryRow = figures, aside == nil && len(all) <= maxRows
 	return c
 }
 
@@ -152,7 +139,7 @@ func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
 	}
 
 	advised := ranking.Choice(f)
-	marked := withMark(rows, advised, "advised")
+	marked := withMark(rows, advised, ranking.RecommendedRow)
 	if closest := ranking.ClosestToLog(f); closest != advised {
 		marked = withMark(marked, closest, "closest to the log")
 	}
@@ -189,7 +176,7 @@ func StepsComparison(steps *ranking.Steps) *Chart {
 	drawn := lists.Map(withoutLooserRows(rows), func(c *ranking.Candidate) string { return c.Name })
 	c := Comparison(rows, steps.WhatIfLegend(drawn)...)
 	if steps.TopologyGainsLittle() { // its row often has the least slowdown and the fewest requeues
-		c.reservations = []string{"Topology is not advised, as it hardly shortens the delays."}
+		c.reservations = []string{"Topology is not recommended, because it hardly shortens the delays."}
 	}
 	return c
 }
@@ -221,7 +208,7 @@ func sideEffectPanels(all []*ranking.Candidate, figures []*ranking.Figure) (pane
 			add(f.Title, f, layer(f, "", DarkGrey))
 			continue
 		}
-		add("idle GPU-hours", ranking.Held, layer(f, "", DarkGrey))
+		add(shortTitleOf(f), ranking.Held, layer(f, "", DarkGrey))
 		if idle := panels[len(panels)-1].Bars; idle != nil {
 			stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
 			joinSliver(idle)
@@ -249,14 +236,6 @@ func joinSliver(idle *figure.Bars) {
 // dividesIdle reports whether one of some panels draws the held part of the idle GPU-hours.
 func dividesIdle(panels []figure.Panel) bool {
 	return slices.ContainsFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && p.Bars.Sum != nil })
-}
-
-// Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
-func Delays(all []*ranking.Candidate) *Chart {
-	c := NewChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
-	c.showsMeansOf(all)
-	c.remark(omittedRuns(all))
-	return c
 }
 
 func delayPanel(title string, all []*ranking.Candidate) figure.Panel {

@@ -84,10 +84,14 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 
 // changedAmong returns the measures in which the quoted setups differ, as far as a slide has room for them. It returns at least one.
 func (s *arrangement) changedAmong(measures []*sweep.Measure) []*sweep.Measure {
-	changed := lists.Filter(statedAmong(measures), func(m *sweep.Measure) bool { return answerChanges(s.Review, m) })
+	changed := lists.Filter(statedAmong(measures), func(m *sweep.Measure) bool { return isAsked(s.Review, m.Figure) || answerChanges(s.Review, m) })
 	if changed == nil {
 		return measures[:1]
 	}
+
+	// A sweep of the network is about the slowdown, so that takes the first room.
+	asked := lists.Filter(changed, func(m *sweep.Measure) bool { return isAsked(s.Review, m.Figure) })
+	changed = lists.Distinct(slices.Concat(asked, changed))
 
 	room := mostFigures
 	if s.isGrid() {
@@ -118,13 +122,72 @@ func titleOfMeasures(measures []*sweep.Measure) string {
 func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*sweep.Measure) {
 	all := r.Candidates()
 	for _, f := range figures {
-		isAsked := f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
 		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, sweep.FigureMeasure(f))
-		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all) && !isChance) {
+		if whyEmpty(f, all) == "" && (isAsked(r, f) || f.Shows(all) && !isChance) {
 			measures = append(measures, sweep.FigureMeasure(f))
 		}
 	}
 	return measures
+}
+
+// isAsked reports whether a figure is the slowdown, and the sweep varies the network.
+func isAsked(r *sweep.Review, f *ranking.Figure) bool {
+	return f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
+}
+
+// addSideEffects adds a panel beside the bars or curves of the headline for each side effect that differs among their setups.
+func (s *arrangement) addSideEffects(c *Chart) {
+	for _, m := range shownMeasures(s.Review, sideEffects...) {
+		means := lists.Filter(lists.Map(slices.Concat(s.shown, s.packedOf(s.shown)), m.Mean), isNumber)
+		if len(means) == 0 {
+			continue
+		}
+		least, most := slices.Min(means), slices.Max(means)
+		differs := ranking.DifferByATenth(least, most)
+		if m.Figure == ranking.Slowdown {
+			const leastChange = 0.05
+			differs = most-least >= leastChange || isAsked(s.Review, m.Figure)
+		}
+		if !differs {
+			continue
+		}
+
+		p := s.panel(shortTitleOf(m.Figure), m, s.shown, s.x, m.Text)
+		p.Uprights = nil // the first panel marks today
+		if p.Bars != nil {
+			p.Bars.Categories = make([]string, len(p.Bars.Categories))
+		}
+		c.SideEffects = append(c.SideEffects, m.Figure)
+		c.Panels = append(c.Panels, p)
+	}
+	if c.SideEffects == nil {
+		return
+	}
+
+	first := &c.Panels[0]
+	if s.hasBars {
+		first.Title, first.X.Label = first.X.Label, ""
+		c.Columns = len(c.Panels)
+		return
+	}
+	first.Title, first.Y.Label = first.Y.Label, ""
+	c.Columns, c.FirstIsLarge = 1, true
+	for i := range c.Panels[1:] {
+		for k := range c.Panels[1+i].Lines {
+			c.Panels[1+i].Lines[k].Name = "" // the first panel names the lines
+		}
+		if 2+i < len(c.Panels) {
+			c.Panels[1+i].X.Label = ""
+		}
+	}
+}
+
+// shortTitleOf names a side effect above a narrow panel.
+func shortTitleOf(f *ranking.Figure) string {
+	if f == ranking.Idle {
+		return "idle GPU-hours"
+	}
+	return f.Title
 }
 
 func answerChanges(r *sweep.Review, m *sweep.Measure) bool {

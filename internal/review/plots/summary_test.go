@@ -73,20 +73,6 @@ func TestTheIdleGPUHoursAreDividedOnlyIfTheHeldOnesCanBeSeen(t *testing.T) {
 	}
 }
 
-func TestADeckOfRunsHasNoPanelOfAFigureThatStays(t *testing.T) {
-	rowWith := func(name string, requeues float64) *ranking.Candidate {
-		figures := metricValues(metrics.HeldHours, 700.0, metrics.MeanSlowdown, 1.2, metrics.Requeues, requeues)
-		return &ranking.Candidate{Name: name, Runs: []*metrics.Run{{Metrics: figures}}}
-	}
-	all := []*ranking.Candidate{rowWith("after", 5), rowWith("today", 500)}
-
-	for onlyChanges, want := range map[bool]int{true: 1, false: 3} {
-		if got := len(summaryBars(all, []row{{all[0], "after"}, {all[1], todaysPlace}}, onlyChanges).Panels); got != want {
-			t.Errorf("onlyChanges = %t: %d panels, want %d", onlyChanges, got, want)
-		}
-	}
-}
-
 func TestAComparisonMarksItsAdviceAndDrawsTheJobDelayOnlyIfThatCounts(t *testing.T) {
 	rowWith := func(name string, workDelay, jobDelay float64) ranking.Candidate {
 		figures := metricValues(metrics.WorkDelay, workDelay, metrics.JobDelay, jobDelay, "work.jobs", 9.0, metrics.UndoneJobs, 0.0, metrics.UndoneWork, 0.0)
@@ -97,8 +83,8 @@ func TestAComparisonMarksItsAdviceAndDrawsTheJobDelayOnlyIfThatCounts(t *testing
 		other ranking.Candidate
 		want  string
 	}{
-		"behind in both":   {rowWith("b", 9000, 9000), "[a (advised) b] 1"},
-		"in the job delay": {rowWith("b", 600, 9000), "[a (advised) b] 2"},
+		"behind in both":   {rowWith("b", 9000, 9000), "[a (recommended) b] 1"},
+		"in the job delay": {rowWith("b", 600, 9000), "[a (recommended) b] 2"},
 		"level":            {rowWith("b", 600, 600), "[a b] 2"},
 	} {
 		f := ranking.Rank([]ranking.Candidate{rowWith("a", 600, 600), c.other})

@@ -33,12 +33,9 @@ type teamRow struct {
 type team struct {
 	name      string
 	gpuHours  float64
-	wait      float64  // p95, in seconds
-	unstarted string   // stands in place of a wait that falls on a job which has not started
-	jobDelay  *float64 // in seconds; nil if it is unknown
-	undone    float64  // jobs that never finish
-	isSum     bool     // of the smaller teams
-	isLevel   bool     // the answer says that a what-if makes no clear difference to it
+	wait      float64 // p95, in seconds
+	unstarted string  // stands in place of a wait that falls on a job which has not started
+	isSum     bool    // of the smaller teams
 }
 
 // NoTeam is the label for the jobs that belong to no team.
@@ -72,26 +69,17 @@ func (t *teamComparison) chart() *Chart {
 	if waits != nil {
 		c.Panels = append(c.Panels, waitsPanel(names, waits))
 	}
-	if t.withJobDelays {
-		c.Panels = append(c.Panels, timesPanel("job delay in the replay", names, t.rows, team.delayBar))
-	}
 	c.Columns, c.Topic = len(c.Panels), OnTeams
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	if t.hasLog() && !t.isWhatIf {
 		c.BesideLog = t.besideLog(names)
 	}
-	c.ShowsChange = len(t.rows) > 1
 	c.remark(sourceOfWaits(waits))
 	if hidden != nil {
 		c.remark("The other teams include " + ranking.Few(hidden) + ".")
 	}
-	if isOfChange := t.state(c, waits); isOfChange && !t.withJobDelays {
-		// The title is about the waits alone, so the size of each team needs no panel.
-		c.Panels, c.Columns = c.Panels[1:], 1
-		c.Panels[0].Bars.Categories = lists.Map(names, t.rows[0].nameWithShare)
-		return c
-	}
+	t.state(c, waits)
 
 	const ofHours = "The GPU-hours include stalls and lost progress, so fewer need not mean less work."
 	if len(c.Panels[0].Bars.Layers) > 1 {
@@ -105,23 +93,12 @@ func (t *teamComparison) chart() *Chart {
 
 // besideLog sets today's replay against the log, for as many of the largest teams as have room above a table.
 func (t *teamComparison) besideLog(names []string) *Chart {
-	const most = 5
+	const most = 4
 	shown := names[:min(len(names), most)]
 	c := NewChart("The waits in the log and in the replay", "", waitsPanel(shown, []teamRow{t.recordedRow(), t.rows[0]}))
 	c.Panels[0].Bars.Categories = shown
-	if len(shown) < len(names) {
-		c.remark(fmt.Sprintf("Only the %d largest teams are shown.", most))
-	}
+	c.HasEveryRow = len(shown) == len(names)
 	return c
-}
-
-// nameWithShare adds to the name of a team its share of the GPU-hours, if the row has that.
-func (r teamRow) nameWithShare(name string) string {
-	own := r.find(name)
-	if own == nil || own.gpuHours == 0 {
-		return name
-	}
-	return name + " (" + FormatPercent(own.gpuHours/r.gpuHours()) + " of the work)"
 }
 
 func (r teamRow) gpuHours() float64 {
@@ -217,24 +194,12 @@ func (t team) waitBar() (seconds float64, words string) {
 	return t.wait, cmp.Or(t.unstarted, tableprint.Rounded(t.wait))
 }
 
-func (t team) delayBar() (seconds float64, words string) {
-	if t.jobDelay == nil {
-		return 0, "unknown"
-	}
-	return *t.jobDelay, tableprint.Rounded(*t.jobDelay)
-}
-
-// storedTeams draws today's teams and perhaps those after a change. It returns nil without rows.
+// storedTeams draws the teams that a plan or a size has stored. It returns nil without rows.
 func storedTeams(rows []teamRow, check *metrics.LogCheck, isWhatIf bool) *Chart {
-	return (&teamComparison{rows: rows, check: check, isWhatIf: isWhatIf}).storedChart()
-}
-
-// storedChart is storedTeams for a comparison that has its rows.
-func (t *teamComparison) storedChart() *Chart {
-	if len(t.rows) == 0 {
+	if len(rows) == 0 {
 		return nil
 	}
-	t.isChange = len(t.rows) == 2
+	t := &teamComparison{rows: rows, check: check, isWhatIf: isWhatIf}
 
 	c := t.chart()
 	if c.BesideLog != nil { // it has simulated waits even if the chart has not
@@ -246,6 +211,11 @@ func (t *teamComparison) storedChart() *Chart {
 		c.setBasis(basisOfTeams(t.rows))
 	}
 	return c
+}
+
+// AdviceTeams draws the teams of today's cluster. It is nil unless there are several.
+func AdviceTeams(today *ranking.Candidate, check *metrics.LogCheck) *Chart {
+	return teamsOfRows([]row{{today, ""}}, &teamComparison{check: check})
 }
 
 // basisOfTeams says over how many replays the waits of some stored rows are means.
@@ -262,7 +232,7 @@ func basisOfTeams(rows []teamRow) string {
 }
 
 func teamOf(stored metrics.Team) team {
-	t := team{name: cmp.Or(stored.Name, NoTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay, undone: stored.UndoneJobs}
+	t := team{name: cmp.Or(stored.Name, NoTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0)}
 	if stored.Sums > 0 {
 		t.name, t.isSum = text.Count(stored.Sums, "other team"), true
 	}
@@ -296,13 +266,6 @@ func meanTeams(r row, style int) teamRow {
 
 func lacksTeams(r row) bool { return r.Runs[0].Teams == nil }
 
-// AdviceTeams draws the teams today and, if there is a second candidate, with the changes that name it. It may be nil.
-func AdviceTeams(all []*ranking.Candidate, check *metrics.LogCheck) *Chart {
-	rows := lists.Map(all, func(c *ranking.Candidate) row { return row{c, c.Name} })
-	rows[0].where = ""
-	return teamsOfRows(rows, &teamComparison{check: check})
-}
-
 // teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams.
 func teamsOfRows(rows []row, t *teamComparison) *Chart {
 	if slices.ContainsFunc(rows, lacksTeams) {
@@ -315,7 +278,6 @@ func teamsOfRows(rows []row, t *teamComparison) *Chart {
 	if len(rows) == 2 && policies[0] != policies[1] && strings.Contains(rows[1].Name, policies[1]) {
 		rowStyles = styles(policies)
 	}
-	t.isChange = len(rows) == 2 && !t.keepsToday
 	return meansChart(t, rows, rowStyles)
 }
 

@@ -69,42 +69,6 @@ func TestASmallTeamThatWaitsLongestIsDrawnAndNamed(t *testing.T) {
 	}
 }
 
-func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
-	c := storedTeams([]teamRow{twoTeams("today", 90000, 600), twoTeams("after", 600, 7200)}, nil, false)
-	if loss := c.finding[1]; !loss.Qualifies || !strings.Contains(loss.Text, "team b") {
-		t.Errorf("finding = %v, want the loss of b as its reservation", c.finding)
-	}
-	if words := strings.ToLower(sprint(c.finding)); strings.Contains(words, "team "+NoTeam) {
-		t.Errorf("finding = %q, which takes jobs without a team for a team", words)
-	}
-}
-
-func TestATeamGainsMostOnlyInHoursAndInProportion(t *testing.T) {
-	for waitOfB, gainsMost := range map[float64]bool{600: true, 60000: false} {
-		before, after := twoTeams("today", 9000, 90000), twoTeams("after", 900, waitOfB)
-		unchanged := team{name: "c", wait: 60}
-		before.teams, after.teams = append(before.teams, unchanged), append(after.teams, unchanged)
-
-		title := teamChanges(before, after, false)[0]
-		if !strings.Contains(strings.ToLower(title), "team b") || strings.Contains(title, "most") != gainsMost {
-			t.Errorf("title = %q, want team b, which gains most = %v", title, gainsMost)
-		}
-	}
-}
-
-func TestOnlyAChangeOfTheWaitsLosesThePanelOfTheGPUHours(t *testing.T) {
-	today := twoTeams("today", 90000, 600)
-	changed := storedTeams([]teamRow{today, twoTeams("after", 600, 600)}, nil, false)
-	if names := changed.Panels[0].Bars.Categories; len(changed.Panels) != 1 || !strings.Contains(names[1], "10%") {
-		t.Errorf("a change has %d panels and the teams %q, want one panel with their shares", len(changed.Panels), names)
-	}
-
-	level := storedTeams([]teamRow{today, twoTeams("after", 90000, 600)}, nil, false)
-	if layers := level.Panels[0].Bars.Layers; len(level.Panels) != 2 || len(layers) != 1 {
-		t.Errorf("without a change, %d panels draw the same GPU-hours %d times", len(level.Panels), len(layers))
-	}
-}
-
 func TestTheLogsWaitsHaveABarForTheOtherTeamsAndPointOutTheLongest(t *testing.T) {
 	today := twoTeams("today", 0, 0)
 	today.teams = append(today.teams, teamOf(metrics.Team{Sums: 2}))
@@ -140,61 +104,6 @@ func TestOnlyAChartOfAnOverloadedRowSaysSo(t *testing.T) {
 	}
 }
 
-func TestATeamAboveTheTargetGetsASentenceOnIt(t *testing.T) {
-	for target, want := range map[float64]bool{0: false, 3600: true, 9000: false} {
-		teams := &teamComparison{rows: []teamRow{twoTeams("today", 500, 72000), twoTeams("after", 50, 7200)}, target: target}
-		isOnTarget := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "target") }
-		if got := slices.ContainsFunc(teams.storedChart().finding, isOnTarget); got != want {
-			t.Errorf("with a target of %gs, the sentence is there: %v", target, got)
-		}
-	}
-}
-
-func TestATitleSaysThatAllTeamsWaitLessOnlyIfEachDoes(t *testing.T) {
-	for waitOfUnnamed, want := range map[float64]bool{900: true, 9000: false} {
-		title := teamChanges(twoTeams("today", 9000, 90000), twoTeams("after", waitOfUnnamed, 600), false)[0]
-		if strings.Contains(title, "All teams") != want {
-			t.Errorf("title = %q, want all teams: %t", title, want)
-		}
-	}
-}
-
-func TestATitleNamesABaselineThatIsNotToday(t *testing.T) {
-	for where, want := range map[string]bool{todaysPlace: false, "under kube-scheduler": true} {
-		before := twoTeams("", 9000, 90000)
-		before.where = where
-		if title := teamChanges(before, twoTeams("", 9000, 600), false)[0]; strings.Contains(title, where) != want {
-			t.Errorf("title = %q, want %q in it: %t", title, where, want)
-		}
-	}
-}
-
-func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
-	for name, c := range map[string]struct {
-		pair     Pair
-		recorded float64
-		want     bool
-	}{
-		"a shorter wait":         {Pair{}, 7000, true},
-		"a wait about as long":   {Pair{}, 7300, true},
-		"a longer wait":          {Pair{}, 80000, false},
-		"a what-if":              {Pair{isWhatIf: true}, 7000, false},
-		"cells at another point": {Pair{shared: "with twice the demand"}, 7000, false},
-	} {
-		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": c.recorded}}}
-		rows := []teamRow{twoTeams("before", 500, 90000), twoTeams("after", 500, 7200)}
-		finding := (&teamComparison{rows: rows, check: check, isAsLogged: c.pair.isAsLogged()}).storedChart().finding
-
-		isDoubt := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "may be smaller") }
-		if got := slices.ContainsFunc(finding, isDoubt); got != c.want {
-			t.Errorf("%s: finding = %v, want the doubt: %t", name, finding, c.want)
-		}
-		if title := finding[0].Text; strings.Contains(title, "may wait less") != c.want {
-			t.Errorf("%s: title = %q, want only a possible gain: %t", name, title, c.want)
-		}
-	}
-}
-
 func TestAWhatIfDoesNotOpenATitleOnTheLog(t *testing.T) {
 	const change = "twice the demand"
 	recorded := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": 7000}}}
@@ -206,21 +115,6 @@ func TestAWhatIfDoesNotOpenATitleOnTheLog(t *testing.T) {
 		hasChange := func(s answer.SlideSentence) bool { return strings.Contains(s.Text, change) && s.Qualifies }
 		if got := slices.IndexFunc(finding, hasChange); got != want {
 			t.Errorf("finding = %v, want the change in sentence %d", finding, want)
-		}
-	}
-}
-
-func TestADoubtfulGainTakesTheTitleFromNoOtherChange(t *testing.T) {
-	losingJobs := twoTeams("after", 9000, 7200)
-	losingJobs.teams[0].undone = 3
-
-	for name, after := range map[string]teamRow{"another team gains": twoTeams("after", 500, 7200), "jobs never finish": losingJobs} {
-		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 9000, "b": 7000}}}
-		rows := []teamRow{twoTeams("before", 9000, 90000), after}
-
-		title := (&teamComparison{rows: rows, check: check, isAsLogged: true}).storedChart().Finding()
-		if want := teamChanges(rows[0], after, false)[0]; title != want {
-			t.Errorf("%s: title = %q, want %q", name, title, want)
 		}
 	}
 }

@@ -23,13 +23,7 @@ type teamComparison struct {
 	rows  []teamRow
 	check *metrics.LogCheck // may be nil
 
-	target float64 // on the p95 wait of all jobs, in seconds; 0 without one
-
-	isChange      bool // the rows are the two sides of a change, in their order
-	keepsToday    bool // the site has the second row already, so that no team gains by it
-	isWhatIf      bool // even a single row differs from the cluster of the log
-	withJobDelays bool
-	isAsLogged    bool // both rows have the demand and the nodes of the log, so that its waits bound their gain
+	isWhatIf bool // even a single row differs from the cluster of the log
 }
 
 func (t *teamComparison) matchesPoorly() bool {

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -129,6 +130,11 @@ func (s *steps) plan() *Plan {
 	p.Limits, p.Changes, p.Losers = s.advice.Limits, s.advice.Changes, s.advice.Losers
 	if s.advice.Recommendation != nil {
 		p.Recommendation = s.advice.Made()
+	}
+	if setups := s.advice.Setups; len(setups) > 1 {
+		before, _ := ranking.Requeues.Of(&ranking.Candidate{Runs: []*metrics.Run{&setups[0]}})
+		after, _ := ranking.Requeues.Of(&ranking.Candidate{Runs: []*metrics.Run{&setups[len(setups)-1]}})
+		p.Requeues = &Requeues{Before: before, After: after}
 	}
 	p.Assumptions, p.Warnings = s.advice.Assumptions, notice.Join(s.notes, s.advice.Warnings)
 	if backlog := size.BacklogNotes(s.today); backlog != nil {

@@ -1,0 +1,143 @@
+package deck
+
+import (
+	"fmt"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
+)
+
+// This file writes a deck as Markdown, which a wiki shows as it is, and which pandoc turns into slides that can be edited.
+
+// A Picture is the chart of a slide, without the words that the Markdown has as text.
+type Picture struct {
+	Name  string // of its file
+	Chart *figure.Chart
+}
+
+var pictureName = regexp.MustCompile(`^\d\d-[a-z-]+\.png$`)
+
+// IsPictureName reports whether a file has a name that Markdown gives its pictures.
+func IsPictureName(name string) bool { return pictureName.MatchString(name) }
+
+// The size of a picture in inches. It has the shape of the room that pandoc leaves beside the text, and type that can be read there.
+const pictureWidth, pictureHeight = 4.6, 3.7
+
+// Markdown returns a heading for each slide with its text and its table, and the pictures to which it links in a folder.
+//
+// pandoc keeps a slide on one page only if all its text precedes one picture or one table. So the figures of a slide are a list, and
+// so is a table that stands under a chart.
+func Markdown(slides []*Slide, folder string) (document string, pictures []Picture) {
+	var blocks []string
+	say := func(words string) {
+		if words != "" {
+			blocks = append(blocks, escaped(words))
+		}
+	}
+
+	for i, s := range slides {
+		if s.Kind == AssumptionsSlide || s.Kind == TermsSlide {
+			blocks = append(blocks, appendixBlocks(s)...)
+			continue
+		}
+		blocks = append(blocks, "# "+escaped(s.Title))
+		say(s.Words)
+
+		var items []string
+		for _, t := range s.Tiles {
+			item := "- " + escaped(t.Label) + ": **" + escaped(t.Value) + "**"
+			if t.Note != "" {
+				item += " (" + escaped(t.Note) + ")"
+			}
+			items = append(items, item)
+		}
+		if s.Chart != nil && s.Table != nil {
+			items = append(items, lists.Map(s.Table.Rows, func(row []string) string { return "- " + escaped(plots.JoinSentences(row...)) })...)
+		}
+		if items != nil {
+			blocks = append(blocks, strings.Join(items, "\n"))
+		}
+		say(s.Terms)
+		say(s.Foot)
+
+		switch {
+		case s.Chart != nil:
+			picture := Picture{Name: fmt.Sprintf("%02d-%s.png", i+1, s.Kind), Chart: new(s.Chart.Chart)}
+			c := picture.Chart
+			c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
+			pictures = append(pictures, picture)
+			blocks = append(blocks, fmt.Sprintf(`![](%s/%s "%s")`, url.PathEscape(folder), picture.Name, escaped(s.Chart.Title)))
+		case s.Table != nil:
+			blocks = append(blocks, pipeTable(s.Table))
+		}
+	}
+	return strings.Join(blocks, "\n\n") + "\n\n", pictures
+}
+
+// appendixBlocks writes a slide of the appendix as a table of one column, since pandoc gives all columns one width, and gives a list
+// very large type. Even the type of a table is larger than in the PDF, so a long table continues on further slides.
+func appendixBlocks(s *Slide) (blocks []string) {
+	const lettersOfLine, mostLines = 110, 12
+	heading, notes := "what the answer rests on", s.Table.Notes
+	if s.Kind == TermsSlide {
+		heading = "terms"
+		notes = lists.Map(s.Table.Rows, func(row []string) figure.Note { return figure.Note{Label: row[0], Text: row[1]} })
+	} else if len(s.Table.Rows) > 0 {
+		blocks = []string{"# " + escaped(s.Title), pipeTable(s.Table)}
+	}
+	if s.Foot != "" {
+		notes = append(slices.Clip(notes), figure.Note{Label: "Input", Text: s.Foot})
+	}
+
+	lines := mostLines
+	for _, n := range notes {
+		cell := escaped(n.Text)
+		if n.Label != "" {
+			cell = "**" + escaped(n.Label) + ":** " + cell
+		}
+		own := 1 + utf8.RuneCountInString(cell)/lettersOfLine
+		if lines+own > mostLines {
+			blocks, lines = append(blocks, "# "+escaped(s.Title), "| "+heading+" |\n|:--|"), 0
+		}
+		blocks[len(blocks)-1] += "\n| " + cell + " |"
+		lines += own
+	}
+	return blocks
+}
+
+// pipeTable writes the rows of a table.
+func pipeTable(t *figure.Table) string {
+	line := func(cells []string, isBold bool) string {
+		written := make([]string, len(t.Header))
+		for i, cell := range cells {
+			written[i] = escaped(cell)
+			if isBold && written[i] != "" {
+				written[i] = "**" + written[i] + "**"
+			}
+		}
+		return "| " + strings.Join(written, " | ") + " |"
+	}
+
+	words := min(t.Words, len(t.Header))
+	rule := "|" + strings.Repeat(":--|", words) + strings.Repeat("--:|", len(t.Header)-words)
+	lines := []string{line(t.Header, false), rule}
+	for i, row := range t.Rows {
+		lines = append(lines, line(row, slices.Contains(t.Bold, i)))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// pandocMarks escapes what pandoc reads as markup beyond that of a wiki: citations, superscripts, attributes, quotes and dashes.
+var pandocMarks = strings.NewReplacer("@", `\@`, "^", `\^`, "{", `\{`, "}", `\}`, `"`, `\"`, "--", `-\-`, "...", `.\.\.`)
+
+// escaped keeps any name from becoming markup.
+func escaped(words string) string {
+	return pandocMarks.Replace(tableprint.MarkdownText(strings.TrimSpace(words)))
+}
