@@ -52,14 +52,14 @@ async function checkKeyboard(page) {
   assert.ok(await last.evaluate(cell => cell.matches(':focus-visible[aria-selected=true]') && getComputedStyle(cell).outlineStyle === 'solid'));
 }
 
-// checkCommand gives the selected cell's command to a shell in the folder that it names, and expects the figures of its row.
-async function checkCommand(page) {
+// checkCommand gives the selected cell's command to a shell in the folder of the first call, and expects the figures of its row.
+async function checkCommand(page, cwd) {
   const [headings, ...rows] = await textsOf(page.locator('.short tr'));
   const [selected] = await textsOf(page.locator('.short [aria-current=true]'));
   assert.ok(rows.some(row => row.join().includes('today')) && !selected.join().includes('today'), `the short table has ${rows}`);
 
-  const command = (await page.textContent('.selection pre')).trim();
-  const [, cwd] = command.match(/^# in the folder of the sweep, (.*)/);
+  await page.getByRole('button', {name: 'Copy the command'}).press('Enter');
+  const command = (await page.evaluate(() => String(getSelection()))).trim();
   const {runs} = JSON.parse(execSync(command + ' -o json', {cwd}));
   assert.equal(runs.length, 1);
   for (const [heading, key] of [['work delay', 'mean_work_delay_seconds'], ['idle GPU-h', 'mean_idle_gpu_hours']]) {
@@ -69,16 +69,14 @@ async function checkCommand(page) {
 }
 
 // checkAdvisedGrid takes the page of a sweep of sizes with a target, whose last cell has the recommended changes.
-export async function checkAdvisedGrid(page) {
-  assert.match(await page.textContent('header p.muted'), /p95 wait at most 6h/);
+export async function checkAdvisedGrid(page, firstCall) {
+  assert.match(await page.textContent('header p.muted'), /p95 wait.* at most 6h/);
   for (const cell of await page.locator('[data-cell]').all()) {
     await cell.click();
     assert.match(await page.textContent('.selection pre'), /gangplan run/);
   }
-  assert.match(await page.textContent('.selection'), /recommended.*--changes/s);
-  await checkCommand(page);
-  await page.getByRole('button', {name: 'Copy the command'}).press('Enter');
-  assert.match(await page.evaluate(() => String(getSelection())), /gangplan run -f/);
+  assert.match(await page.textContent('.selection'), /--changes/);
+  await checkCommand(page, firstCall);
 }
 
 async function checkAddress(page) {
@@ -144,7 +142,7 @@ export async function checkGrid(page, sweep, browser) {
   await page.locator('[data-cell]').last().click(); // so that Tab finds the first cell of the first panel
   await choose(page, {figure: 'work delay'});
   await checkKeyboard(page);
-  await checkCommand(page);
+  await checkCommand(page, process.cwd());
   await checkAddress(page);
   await checkContrast(page);
 

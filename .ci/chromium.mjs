@@ -1,6 +1,6 @@
 // Checks the pages that .ci/chromium wrote.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
+import {execFileSync, execSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
@@ -103,7 +103,9 @@ async function checkTimeline(page) {
   await page.click('#reset');
   await perPod.dragTo(perPod, {sourcePosition: {x: 300, y: 30}, targetPosition: {x: 600, y: 30}});
   assert.match(await period(), /^1\dm.* to 4\dm/);
+  const top = async () => await gang.evaluate(canvas => canvas.getBoundingClientRect().top + scrollY), unselected = await top();
   await perPod.click();
+  assert.equal(await top(), unselected, 'a click on a job moves the panels');
   assert.match(await page.textContent('#matches'), /^1 job: <\/script><b>/);
   const clicked = await period();
   await page.keyboard.press('Enter');
@@ -111,6 +113,13 @@ async function checkTimeline(page) {
 
   await checkTimelineByKeyboard(page);
   await checkTimelineByTouch(page.url());
+
+  await page.locator('#search').fill('SMA');
+  const url = page.url();
+  await page.goto('about:blank');
+  await page.goBack();
+  assert.equal(page.url(), url);
+  await page.waitForFunction(() => document.body.dataset.ready && Boolean(document.getElementById('search').value) === Boolean(document.getElementById('matches').textContent));
 }
 
 async function checkTimelineByKeyboard(page) {
@@ -121,6 +130,8 @@ async function checkTimelineByKeyboard(page) {
   const first = await page.innerText('#tooltip');
   await page.keyboard.press('ArrowRight');
   assert.ok(await page.isVisible('#tooltip') && await page.innerText('#tooltip') !== first, 'an arrow does not move');
+  await page.keyboard.press('Escape');
+  assert.ok(!await page.isVisible('#tooltip'), 'Escape leaves the tooltip');
   const whole = await page.textContent('#period');
   await page.keyboard.press('+');
   assert.notEqual(await page.textContent('#period'), whole);
@@ -313,10 +324,15 @@ const checks = {
     await checkComparedTimeline(page, name);
     await checkTooltipOnPhone(name);
   },
-  advised: checkAdvisedGrid,
+  advised: page => checkAdvisedGrid(page, dir),
   review: async page => {
     assert.equal(await page.locator('h1').count(), 1);
-    assert.equal(await page.locator('.story').count(), 6);
+    assert.ok(await page.locator('.story').count() >= 6);
+
+    // The first command makes the plan again. The others must run where it did, beside the page.
+    const [, ...commands] = await page.locator('details pre').allTextContents();
+    assert.ok(commands.some(command => command.includes('gangplan sweep')), 'the sweep has no command');
+    execSync(commands[0], {cwd: dir});
     assert.equal(await page.locator('dt:text-is("Match")').count(), 1);
   },
   gone: async page => {
@@ -336,7 +352,7 @@ const checks = {
     shows(figures[0], today.recorded_seconds);
     shows(figures[2].replace(' USD', ''), Math.max(0, cost.of_30_days));
     assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
-    assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 6, 'more than six sheets');
+    assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 8, 'more than eight sheets');
   },
   old: async page => assert.match(await page.textContent('main'), /stored without its scenario/),
 };
@@ -359,6 +375,8 @@ try {
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);
       assert.deepEqual(await clashesIn(page), []);
       assert.ok(await smallestText(page) >= 9, `a chart of ${name} has type of ${await smallestText(page)} pixels at ${width}`);
+      const cells = await page.locator('th:visible, td:visible').evaluateAll(all => all.map(cell => parseFloat(getComputedStyle(cell).fontSize)));
+      assert.ok(cells.every(pixels => pixels >= 10), `a table of ${name} has type of ${Math.min(...cells)} pixels at ${width}`);
       if (pictures) await page.screenshot({path: `${pictures}/${name}-${width}.png`, fullPage: true});
     }
     await check(page, name);

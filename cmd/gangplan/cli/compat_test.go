@@ -215,8 +215,9 @@ func expectStoredFigures(t *testing.T, path string, read any) {
 var (
 	pageMarkup = regexp.MustCompile(`(?s)<style.*?</style>|<svg.*?</svg>|<[^>]*>`)
 	pageFigure = regexp.MustCompile(`\d+([.,]\d+)*[%a-z]?`)
-	// notShown matches an option's share of the nodes, which is now their number, and the size for a shifted demand.
-	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32`)
+	// notShown matches an option's share of the nodes, which is now their number, and the size for a shifted demand. It also matches
+	// a target of 2.0h, which now reads 2h, and the cost of a row that buys nothing, which is now blank.
+	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>`)
 )
 
 func figuresOfPage(page string) []string {

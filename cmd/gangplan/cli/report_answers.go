@@ -33,7 +33,9 @@ func answerPage(path string) (*htmlreport.Page, error) {
 	if whole, err := plan.Read(path); err != nil {
 		return nil, err
 	} else if whole != nil {
-		return htmlreport.Plan(whole)
+		page := htmlreport.Plan(whole)
+		page.SetFolder(filepath.Dir(path))
+		return page, nil
 	}
 	if report, err := backtest.Read(path); err != nil {
 		return nil, err

@@ -141,6 +141,11 @@ func TestAPageHasAPanelForTheAdvisedRow(t *testing.T) {
 		if got := panelsOfPage(t, contentOf(t, "run.html")); got != want {
 			t.Errorf("%q: the timeline has %d panels, want %d", flags, got, want)
 		}
+		_, details, _ := strings.Cut(contentOf(t, "run.html"), "<caption>outcome")
+		heading, _, _ := strings.Cut(details, "</thead>")
+		if got := strings.Count(heading, `class="number"`); got != want {
+			t.Errorf("%q: the details have %d rows of the table, want %d", flags, got, want)
+		}
 	}
 }
 

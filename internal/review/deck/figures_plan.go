@@ -69,6 +69,9 @@ func planFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	}
 	withoutTarget := today.Note
 	today.Note += "; the target is " + plan.BoundText(p.Bound)
+	if today.Value == unknown {
+		today = tile("target", plan.BoundText(p.Bound), "for the "+wait+" on "+nodes)
+	}
 	showsOptions := p.Kind == answer.Options || p.Kind == answer.OutOfReach
 	if ruling.NodesToBuy == nil && !showsOptions {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {

@@ -19,6 +19,11 @@ type advisedRow struct {
 	run     *metrics.Run
 	policy  string // the label to which the changes apply
 	changes []string
+	name    string // in the table
+
+	// The charts of the details read a run directory. So a replay that gives the figures of the table is stored in a temporary folder.
+	folder string
+	stored *rundir.Run // nil without such a replay
 }
 
 // advisedRowOf returns nil if the answer advises a stored run, or none.
@@ -30,7 +35,7 @@ func advisedRowOf(result answer.Result, rows []*ranking.Candidate) *advisedRow {
 	}
 	for _, row := range rows {
 		if run := row.Runs[0]; run.Digest == result.Rows[at].Digest && run.Policy == ruling.Policy {
-			return &advisedRow{run: run, policy: ruling.Policy, changes: ruling.Changes}
+			return &advisedRow{run: run, policy: ruling.Policy, changes: ruling.Changes, name: row.Name}
 		}
 	}
 	return nil
@@ -60,5 +65,19 @@ func (a *advisedRow) replay(ctx context.Context, s *scenario.Scenario, own *pane
 		return false, err
 	}
 	own.result = outcomes[0].Result
-	return metrics.HexDigest(own.result.Digest) == a.run.Digest, nil
+	if metrics.HexDigest(own.result.Digest) != a.run.Digest {
+		return false, nil
+	}
+
+	if _, err := study.Save(a.folder, *study.Manifest("", changed), outcomes); err != nil {
+		return false, err
+	}
+	runs, err := rundir.OpenAll(a.folder)
+	if err != nil {
+		return false, err
+	}
+	a.stored = runs[0]
+	summary := &a.stored.Summary
+	summary.Policy, summary.Setup, summary.Log, summary.Replays = a.name, a.run.Setup, a.run.Log, a.run.Replays
+	return true, nil
 }

@@ -3,10 +3,10 @@ package htmlreport
 import (
 	"math"
 	"path"
+	"path/filepath"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -51,17 +51,15 @@ func packGrid(s *sweep.Sweep, r *sweep.Review, folder string) (string, error) {
 	return pack(data)
 }
 
+// commandsOf repeats a cell from the folder of the first call, or from the sweep's own folder if the page must not name that.
 func commandsOf(c sweep.PageCell, folder string) (lines string) {
+	if folder == UnnamedFolder && c.IDs != nil {
+		lines, folder = "# in the folder of the sweep\n", ""
+	}
 	for _, id := range c.IDs {
-		lines += shell(append([]string{"run", "-f", path.Join("cells", id)}, c.Flags...)...)
+		lines += shell(append([]string{"run", "-f", path.Join(filepath.ToSlash(folder), "cells", id)}, c.Flags...)...)
 	}
-	switch {
-	case lines == "":
-		return ""
-	case folder == UnnamedFolder:
-		return "# in the folder of the sweep\n" + lines
-	}
-	return "# in the folder of the sweep, " + text.OneLine(folder) + "\n" + lines
+	return lines
 }
 
 // shadesOf has a logarithmic scale, so that one hopeless cell does not make all others look alike. It takes all shades only for
@@ -71,7 +69,7 @@ func shadesOf(f sweep.PageFigure) []int {
 	shades := slices.Repeat([]int{noShade}, len(f.Values))
 	numbers := lists.Filter(f.Values, isNumber)
 	if numbers == nil {
-		return shades
+		return shadesOfWords(f.Texts)
 	}
 
 	least, most := slices.Min(numbers), slices.Max(numbers)
@@ -90,6 +88,18 @@ func shadesOf(f sweep.PageFigure) []int {
 		shades[i] = byText[f.Texts[i]]
 	}
 	return shades
+}
+
+// shadesOfWords gives each of a few words, such as yes and no, its own shade. Any more words all get none.
+func shadesOfWords(texts []string) []int {
+	const most, step = 3, 3
+	words := slices.Sorted(slices.Values(lists.Distinct(texts)))
+	return lists.Map(texts, func(word string) int {
+		if len(words) < 2 || len(words) > most {
+			return noShade
+		}
+		return step * (len(words) - 1 - slices.Index(words, word))
+	})
 }
 
 // BriefGrid returns the grid of the screen as the template takes it.

@@ -25,3 +25,10 @@ func TestAShadeOnlyRepeatsTheNumber(t *testing.T) {
 		}
 	}
 }
+
+func TestYesAndNoHaveOtherShades(t *testing.T) {
+	words := sweep.PageFigure{Texts: []string{"no", "yes", "no"}, Values: slices.Repeat([]float64{math.NaN()}, 3)}
+	if got := shadesOf(words); got[0] != got[2] || got[0] <= got[1] {
+		t.Errorf("shades = %v, want a darker one for no", got)
+	}
+}

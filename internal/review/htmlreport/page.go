@@ -51,7 +51,7 @@ type Page struct {
 	Opening      *opening // nil leaves the sections unfolded
 	Story        []storySection
 	Sections     []*section
-	Timeline     *section  // of a comparison, which follows its first table; any other is among the Sections
+	Timeline     *section  // of a comparison, which follows its slides; any other is among the Sections
 	Waits        *waitList // nil unless it is the page of some runs, and jobs wait
 
 	timeline *timeline

@@ -25,9 +25,9 @@ func (p *Page) showTimeline(rows []*ranking.Candidate) {
 	p.Timeline.Headline = t.whatToLookFor()
 	switch {
 	case len(rows[0].Runs) > 1:
-		p.Timeline.say(fmt.Sprintf("The panels show seed %d, and their figures are means of all seeds.", t.panels[0].run.Seed))
+		p.Timeline.say(fmt.Sprintf("The panels and their figures are for seed %d. The table has the means of all seeds.", t.panels[0].run.Seed))
 	case slices.ContainsFunc(t.panels, func(own *panel) bool { return !own.run.RanOnce() }):
-		p.Timeline.say("The panels show the first replay, and their figures are means of all replays.")
+		p.Timeline.say("The panels and their figures are for the first replay. The table has the means of all replays.")
 	}
 }
 
@@ -65,7 +65,7 @@ func (t *timeline) follow(rows []*ranking.Candidate) {
 		}
 		positions[own] = at
 		own.name = ranking.MarkedInChart(rows[at].Name, rows[at], rows)
-		own.detail = strings.Join(figuresOfRow(rows[at], rows), tableprint.Separator)
+		own.detail = strings.Join(figuresOfPanel(own.run, rows), tableprint.Separator)
 	}
 	slices.SortStableFunc(t.panels, func(a, b *panel) int { return positions[a] - positions[b] })
 }
@@ -85,13 +85,14 @@ func rowOf(run *metrics.Run, rows []*ranking.Candidate) int {
 	return -1
 }
 
-// figuresOfRow returns the figures that a timeline explains, for a picture that is shown without its table.
-func figuresOfRow(row *ranking.Candidate, among []*ranking.Candidate) (figures []string) {
-	if _, isKnown := ranking.Held.Of(row); isKnown {
-		figures = append(figures, ranking.Held.Text(row)+" GPU-hours held")
+// figuresOfPanel returns the figures that a timeline explains, for the one replay that it draws. rows are those of the table.
+func figuresOfPanel(run *metrics.Run, rows []*ranking.Candidate) (figures []string) {
+	drawn := metrics.FirstFigures(run)
+	if held, isKnown := drawn.Get(metrics.HeldHours); isKnown {
+		figures = append(figures, ranking.Held.Format(held)+" GPU-hours held")
 	}
-	if ranking.SlowdownMatters(among) {
-		figures = append(figures, ranking.Slowdown.Title+" "+ranking.Slowdown.Text(row))
+	if slowdown, isKnown := drawn.Get(metrics.MeanSlowdown); isKnown && ranking.SlowdownMatters(rows) {
+		figures = append(figures, ranking.Slowdown.Title+" "+ranking.Slowdown.Format(slowdown))
 	}
 	return figures
 }

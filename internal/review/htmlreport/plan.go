@@ -3,6 +3,7 @@ package htmlreport
 import (
 	"fmt"
 	"math"
+	"path/filepath"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -14,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
@@ -25,10 +27,13 @@ type planView struct {
 	Tables      []answer.Table // who loses, and the idle GPU-hours
 	Trust       []string
 	Notes       []string
+
+	Folder  string   // of the plan, as seen from the first call; "" for the page within that folder
+	Further []string // the commands that repeat the other folders of a review
 }
 
 // Plan makes the page of a plan.
-func Plan(p *plan.Plan) (*Page, error) {
+func Plan(p *plan.Plan) *Page {
 	charts := []*plots.Chart{plots.Plan(p), plots.PlanTeams(p), plots.PlanDemand(p), plots.PlanWaiting(p)}
 	if charts[0] == nil { // the headline is then about the waiting or the load
 		slices.Reverse(charts)
@@ -38,7 +43,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Trust: trustOf(p, screen, told)}
 	screen.facts = deck.Facts{LookBack: p.LookBack, Plan: p, Currency: p.Currency, Targets: p.Targets, IsNewCluster: p.IsWhole}
-	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(screen.answer.Notes()).Strings()...)
+	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(assumptionsOf(p, screen.answer.Notes())).Strings()...)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
@@ -51,7 +56,36 @@ func Plan(p *plan.Plan) (*Page, error) {
 	if p.AsIs.At(p.Nodes.Today) != nil {
 		v.Tables = append(v.Tables, idleTable(p))
 	}
-	return &Page{Title: "Capacity plan", About: p.Subject(), Log: p.Log, Opening: screen, plan: v}, nil
+	return &Page{Title: "Capacity plan", About: p.Subject(), Log: p.Log, Opening: screen, plan: v}
+}
+
+// StepCommands repeat the steps of the plan.
+func (v *planView) StepCommands() []string {
+	return lists.Map(v.Steps, func(step plan.Step) string {
+		if v.Folder == "" {
+			return step.Command
+		}
+		return "(" + launch.ShellLine([]string{"cd", v.Folder}) + " && " + step.Command + ")"
+	})
+}
+
+// SetFolder tells the page of a plan where its steps are, if the page is written elsewhere.
+func (p *Page) SetFolder(folder string) {
+	if p.plan == nil {
+		return
+	}
+	p.plan.Folder = folder
+	if !filepath.IsAbs(folder) { // cd would take a dash for an option, and would search CDPATH
+		p.plan.Folder = "./" + folder
+	}
+}
+
+// assumptionsOf leaves out those about the schedulers of Kubernetes, if the plan is for Slurm.
+func assumptionsOf(p *plan.Plan, all notice.List) notice.List {
+	if p.Input.Policy == "backfill" || p.Input.Policy == "slurm" {
+		return all.Without("default-timeout", "random-ties")
+	}
+	return all
 }
 
 func losersTable(p *plan.Plan) answer.Table {

@@ -2,6 +2,7 @@ package htmlreport
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/review/deck"
 )
@@ -12,8 +13,17 @@ func Several(folders []string, pages []*Page) *Page {
 	at := max(0, slices.IndexFunc(pages, func(p *Page) bool { return p.plan != nil }))
 	lead := pages[at]
 	for i, other := range pages {
-		if i != at {
-			lead.others = append(lead.others, other.result(folders[i]))
+		if i == at {
+			continue
+		}
+		lead.others = append(lead.others, other.result(folders[i]))
+		switch command := other.section(reproduction).Command; {
+		case command == "":
+		case lead.plan != nil:
+			lead.plan.Further = append(lead.plan.Further, command)
+		default:
+			own := lead.section(reproduction)
+			own.Command = strings.TrimSpace(own.Command) + "\n" + command
 		}
 	}
 	return lead

@@ -84,7 +84,9 @@ func storySectionOf(s *deck.Slide) (storySection, error) {
 	if s.Chart == nil {
 		return own, nil
 	}
-	drawn, err := pictureOfChart(s.Chart, s.Page())
+	shown := *s.Chart
+	shown.Caption = "" // the foot has it
+	drawn, err := pictureOfChart(&shown, s.Page())
 	own.Picture = []picture{drawn}
 	return own, err
 }

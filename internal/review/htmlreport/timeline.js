@@ -5,6 +5,8 @@ const states = [
 ];
 const [RUNNING, HELD, FREE] = [0, 1, 7];
 const runningShades = ['#8fbddd', '#7fb1d6', '#a3c9e4']; // tell neighbouring jobs apart
+const BYSTANDER = '#cfe2f1'; // a running job that never holds idle GPUs, among few jobs
+const FEW_JOBS = 12, PRINT_WIDTH = 680; // up to which each running job has a label; the pixels of a sheet
 const LEFT = 72, AXIS = 20; // pixels for the names of racks and for the times
 const STEPS = {ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1]}, ZOOMS = {'+': 0.5, '-': 2};
 const byId = id => document.getElementById(id);
@@ -110,40 +112,42 @@ class Panel {
     this.drawTimes(pen);
   }
 
-  // drawSegments returns the widest held rectangle of each job.
+  // drawSegments returns the rectangles to label: the widest held one of each job and, among few jobs, also its widest running one.
   drawSegments(pen) {
-    const {shown, data, found, from, to, aggregated} = this.timeline, held = new Map();
+    const {shown, data, found, from, to, aggregated, hasFewJobs, bystanders} = this.timeline, held = new Map(), running = new Map();
     shown.forEach((row, position) => {
       const unit = (this.rowHeight - (this.rowHeight >= 6 ? 1 : 0)) / data.rows[row].milli;
       for (const s of this.rows[row]) {
         if (s.from >= to) break;
         const match = found?.has(s.job), x = this.x(s.from), width = Math.max(match ? 2 : 0, this.x(s.to) - x);
         if (s.to <= from || width === 0) continue;
-        pen.globalAlpha = found && !match && !aggregated ? 0.15 : 1;
-        pen.fillStyle = s.state !== RUNNING ? states[s.state][1] : match ? '#0072b2' : runningShades[(s.job + 1) % 3];
+        pen.globalAlpha = found && !match && !aggregated && !bystanders.has(s.job) ? 0.15 : 1; // a bystander may be what blocks the found job
+        pen.fillStyle = s.state !== RUNNING ? states[s.state][1] : match ? '#0072b2' : bystanders.has(s.job) ? BYSTANDER : runningShades[(s.job + 1) % 3];
         for (const [low, high] of s.parts) {
           const y = position * this.rowHeight + low * unit, height = (high - low) * unit;
           pen.fillRect(x, y, width, match ? Math.max(2, height) : height);
-          if (s.state === HELD && s.job >= 0 && match !== false && width > (held.get(s.job)?.width ?? 100)) {
-            held.set(s.job, {s, x, y: Math.max(7, Math.min(this.height - 7, y + height / 2)), width});
+          const labelled = s.state === HELD && match !== false ? held : s.state === RUNNING && hasFewJobs ? running : undefined;
+          if (labelled && s.job >= 0 && width > (labelled.get(s.job)?.width ?? 100)) {
+            labelled.set(s.job, {s, x, y: Math.max(7, Math.min(this.height - 7, y + height / 2)), width});
           }
         }
       }
     });
     pen.globalAlpha = 1;
-    return [...held.values()];
+    return [...held.values(), ...running.values()];
   }
 
   drawLabels(pen, held) {
     const drawn = [];
-    for (const {s, x, y, width} of held.sort((a, b) => b.width - a.width).slice(0, 30)) {
+    for (const {s, x, y, width} of held.sort((a, b) => b.s.state - a.s.state || b.width - a.width).slice(0, 30)) {
       const share = this.share(s, this.time(x + width / 2));
-      const text = [`${this.timeline.data.names[s.job]} holds ${share}`, share].find(t => pen.measureText(t).width + 8 < width);
+      const name = this.timeline.data.names[s.job], isHeld = s.state === HELD;
+      const text = (isHeld ? [`${name} holds ${share}`, share] : [`${name} runs`]).find(t => pen.measureText(t).width + 8 < width);
       if (!text) continue;
-      const half = pen.measureText(text).width / 2 + 4, middle = x + width / 2;
-      if (drawn.some(d => Math.abs(d.y - y) < 15 && Math.abs(d.middle - middle) < d.half + half)) continue;
+      const half = pen.measureText(text).width / 2 + 4, middle = isHeld ? x + width / 2 : x + half + 2;
+      if (drawn.some(d => Math.abs(d.y - y) < 14 && Math.abs(d.middle - middle) < d.half + half)) continue;
       drawn.push({y, middle, half});
-      pen.fillStyle = '#7d1a0a';
+      pen.fillStyle = isHeld ? '#7d1a0a' : '#1f4e70';
       pen.fillRect(middle - half, y - 7, 2 * half, 14);
       pen.fillStyle = '#fff';
       pen.fillText(text, middle - half + 4, y);
@@ -292,6 +296,10 @@ class Timeline {
     this.submits = data.names.map((_, job) => data.from + (tick += data.submit[job]) * data.tick);
     this.panels = data.panels.map(columns => new Panel(this, root, columns));
     this.aggregated = this.panels.every(panel => [...panel.byJob.keys()].every(job => job < 0));
+    this.hasFewJobs = data.names.length <= FEW_JOBS;
+    const neverHolds = job => this.panels.every(panel => !panel.byJob.get(job)?.some(s => s.state === HELD));
+    const jobs = this.hasFewJobs ? [...data.names.keys()] : [];
+    this.bystanders = new Set(jobs.every(neverHolds) ? [] : jobs.filter(neverHolds));
     this.legend = states.filter((_, state) => state === FREE || data.panels.some(columns => columns.state?.includes(state)));
     for (const [name, colour] of this.legend) {
       const entry = add(byId('legend'), 'span');
@@ -316,7 +324,15 @@ class Timeline {
     for (const button of document.querySelectorAll('#waits button')) {
       button.onclick = () => this.showWait(this.panels[button.dataset.panel], button.dataset.rank);
     }
+    addEventListener('keydown', ({key}) => byId('tooltip').hidden ||= key === 'Escape');
+    addEventListener('beforeprint', () => this.panels.forEach(panel => panel.draw(PRINT_WIDTH, 160)));
+    addEventListener('afterprint', () => this.draw());
     this.show(...data.window ?? [data.from, data.to]);
+
+    // After Back, a browser fills the search box again, before or after this script has run.
+    const searchAgain = () => byId('search').value && this.search(byId('search').value);
+    addEventListener('pageshow', () => setTimeout(searchAgain));
+    searchAgain();
   }
 
   reset() {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -158,6 +159,9 @@ func ForPhone(wide *Chart) *figure.Chart {
 			}
 		}
 
+		// Many labels on a narrow line would stand over the wrong points.
+		c.Panels[i].Lines = lists.Map(p.Lines, withFewTexts)
+
 		switch {
 		case p.Heat != nil:
 			if strings.Join(p.Heat.Rows, "") == "" { // excluded cells can give a panel rows of its own
@@ -174,6 +178,22 @@ func ForPhone(wide *Chart) *figure.Chart {
 		}
 	}
 	return &c
+}
+
+// withFewTexts leaves a line with many marks only the text of its highest mark.
+func withFewTexts(l figure.Line) figure.Line {
+	const most = 6
+	if len(l.Texts) <= most {
+		return l
+	}
+	highest := slices.MaxFunc(l.Marks, func(a, b figure.Point) int { return cmp.Compare(a.Y, b.Y) })
+	l.Texts = slices.Clone(l.Texts)
+	for i, mark := range l.Marks {
+		if mark != highest && !l.Steps {
+			l.Texts[i] = ""
+		}
+	}
+	return l
 }
 
 // IsOfLog reports whether the chart has no simulated wait.
