@@ -363,6 +363,12 @@ func (r paging) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
 // MeaningOf defines a metric in one or two sentences.
 func (sp *Space) MeaningOf(metric *metrics.Metric) string {
 	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
+
+	// The window's copy of a metric only refers to that metric, whose title speaks of the whole run.
+	name, isOfWindow := strings.CutPrefix(metric.Name, "window.")
+	if whole, isCopy := metrics.Lookup(name); isOfWindow && isCopy {
+		meaning = text.Sentence(metrics.InWords(metrics.Meaning(whole))) + " This figure counts only the measurement window."
+	}
 	if note := sp.grid.extensionNote(metric.Name); note != "" {
 		meaning += " " + text.Sentence("the "+metrics.InWords(note))
 	}
