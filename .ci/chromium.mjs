@@ -243,10 +243,10 @@ async function saveTimeline(page, path) {
 // checkComparedTimeline requires unfolded panels in the order of the first table, and saves them.
 async function checkComparedTimeline(page, name) {
   assert.equal(await page.locator('details #timeline').count(), 0);
-  assert.match(await page.textContent('#look-for'), /red.*kube-scheduler/);
+  assert.match(await page.textContent('#look-for'), /red.*(kube-scheduler|per-pod)/);
   const unmarked = label => label.match(/^[\w+ -]*/)[0].trim(); // a panel spells out the marks of its row
   const headings = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
-  const panels = headings.map(unmarked).map(name => name.replace(/^.+ \+ packing$/, '+ packing')); // as under its policy in the table
+  const panels = headings.map(unmarked);
   const rows = (await rowsOf(page.locator('.opening table'))).map(row => unmarked(row[0]));
   assert.deepEqual(panels, [...new Set(rows)].filter(row => panels.includes(row)));
 
@@ -312,7 +312,7 @@ const checks = {
   policies: page => checkNumbers(page, json('policies')),
   demo: checkComparedTimeline,
   sample: async (page, name) => {
-    assert.equal(await page.locator('.panel h3:has-text("Kueue + packing")').count(), 1, 'the advised row has no panel');
+    assert.equal(await page.locator('.panel h3:has-text("gang with packing")').count(), 1, 'the recommended row has no panel');
     await checkFocusBelowToolbar(page);
     await checkComparedTimeline(page, name);
   },

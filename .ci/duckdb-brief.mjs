@@ -40,7 +40,7 @@ const columns = {
   'idle GPU-h': 'mean_idle_gpu_hours',
   'requeues': 'mean_requeues',
 }
-const rows = tableOfBrief().filter((row) => !row.policy.endsWith('+ packing')) // which is no cell
+const rows = tableOfBrief().filter((row) => !row.policy.endsWith(' with packing')) // which is no cell
 assert.equal(rows.length, queried.length)
 for (const [i, row] of rows.entries()) {
   for (const [heading, column] of Object.entries(columns)) {

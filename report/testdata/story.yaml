@@ -834,7 +834,7 @@ answer:
     chance_with_headroom: null
   headline:
     - "Use Kueue with topology."
-    - "The undone GPU-hours are 0, against 0.08 under kube-scheduler."
+    - "The GPU-hours that never finish are 0, against 0.08 under kube-scheduler."
     - "The idle GPU-hours fall from 240 under kube-scheduler to 20.0, and the all-reduce slowdown falls from 1.90× to 1.00×."
   also: []
   rows:

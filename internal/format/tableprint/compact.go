@@ -27,6 +27,18 @@ func Compact(g *Grid, width int) (lines []StyledLine) {
 			table[0][k] = strings.Join(Wrap(g.Header[k], max(room, columnWidth(table[1:], k))), "\n")
 		}
 	}
+	narrowHeadings := func() {
+		for k := textColumns; k < len(g.Header) && excess(table, width) > 0; k++ {
+			room := columnWidth(table[1:], k)
+			for word := range strings.FieldsSeq(g.Header[k]) {
+				room = max(room, CellWidth(word))
+			}
+			table[0][k] = strings.Join(Wrap(g.Header[k], room), "\n")
+		}
+	}
+	if LeastWidth(g) <= width { // then each row keeps to one line
+		narrowHeadings()
+	}
 	byWidth := lists.Order(textColumns, func(k int) int { return -columnWidth(table, k) })
 	for _, k := range byWidth {
 		over := excess(table, width)
@@ -43,13 +55,7 @@ func Compact(g *Grid, width int) (lines []StyledLine) {
 			row[k] = WrapCell(row[k], room)
 		}
 	}
-	for k := textColumns; k < len(g.Header) && excess(table, width) > 0; k++ {
-		room := columnWidth(table[1:], k)
-		for word := range strings.FieldsSeq(g.Header[k]) {
-			room = max(room, CellWidth(word))
-		}
-		table[0][k] = strings.Join(Wrap(g.Header[k], room), "\n")
-	}
+	narrowHeadings()
 
 	for i, ofRow := range aligned(table, textColumns) {
 		style := Plain

@@ -64,3 +64,36 @@ func LeastWidth(g *Grid) (width int) {
 	}
 	return width - gap
 }
+
+// WrapLabels lets a table with one column of labels fit a width, by continuing its long labels on an indented second line. It
+// changes nothing, and returns false, if two lines are too few.
+func WrapLabels(g *Grid, width int) bool {
+	const indent = "  "
+	over := LeastWidth(g) - width
+	if over <= 0 {
+		return true
+	}
+
+	room := columnWidth(g.Rows, 0) - over
+	rows := lists.Map(g.Rows, slices.Clone)
+	for _, row := range rows {
+		if CellWidth(row[0]) <= room {
+			continue
+		}
+		words := strings.Fields(row[0])
+		split := len(words) - 1
+		if split > 0 && CellWidth(words[split]) == 1 { // a mark must not stand alone
+			split--
+		}
+		for split > 0 && CellWidth(strings.Join(words[:split], " ")) > room {
+			split--
+		}
+		rest := indent + strings.Join(words[max(0, split):], " ")
+		if split <= 0 || CellWidth(rest) > room {
+			return false
+		}
+		row[0] = strings.Join(words[:split], " ") + "\n" + rest
+	}
+	g.Rows = rows
+	return true
+}

@@ -27,3 +27,13 @@ func TestLabelsMoveToTheirOwnLinesUntilATableFits(t *testing.T) {
 		}
 	}
 }
+
+func TestALongLabelContinuesWithItsMark(t *testing.T) {
+	g := &Grid{Header: []string{"", "delay"}, Words: 1, Rows: [][]string{{"today", "4.7h"}, {"packing and borrowing *", "46m"}}}
+	if !WrapLabels(g, 28) || g.Rows[0][0] != "today" || g.Rows[1][0] != "packing and\n  borrowing *" {
+		t.Errorf("rows = %q, want the last word and the mark on a second line", g.Rows)
+	}
+	if WrapLabels(g, 12) {
+		t.Errorf("rows = %q, which cannot fit 12 columns", g.Rows)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
@@ -16,6 +17,11 @@ type Grid struct {
 	RowAxes    []string
 	Rows       []GridRow
 	Legend     []string // explains the marks and the words
+
+	// FlaggedBy has the notes that point to Flagged cells, and Unflagged is the grid for a screen without those notes. Both are nil
+	// if no cell is flagged.
+	FlaggedBy notice.List
+	Unflagged *Grid
 }
 
 // A GridRow has a label for each of the RowAxes, and a cell for each of the Columns.
@@ -41,22 +47,17 @@ const (
 	FlagMeaning = "has a caveat"
 )
 
-// besideCaveats returns a grid, which may be nil, without its flags unless one of the caveats on a screen points to them.
-func (g *Grid) besideCaveats(caveats []string) *Grid {
-	if g == nil || slices.ContainsFunc(caveats, func(caveat string) bool { return strings.Contains(caveat, Flagged) }) {
+// besideCaveats returns a grid, which may be nil, without its flags unless one of the notes on a screen points to them.
+func (g *Grid) besideCaveats(shown notice.List) *Grid {
+	if g == nil || g.Unflagged == nil {
 		return g
 	}
-
-	plain := *g
-	plain.Legend = lists.Filter(g.Legend, func(entry string) bool { return !strings.HasSuffix(entry, FlagMeaning) })
-	plain.Rows = lists.Map(g.Rows, func(row GridRow) GridRow {
-		row.Cells = lists.Map(row.Cells, func(c GridCell) GridCell {
-			c.Marks = strings.TrimSuffix(c.Marks, tableprint.CaveatMark)
-			return c
-		})
-		return row
-	})
-	return &plain
+	for _, n := range shown {
+		if slices.ContainsFunc(g.FlaggedBy, func(flagging notice.Note) bool { return flagging.Code == n.Code && flagging.Text == n.Text }) {
+			return g
+		}
+	}
+	return g.Unflagged
 }
 
 // parts returns the text up to the end of the figure, and what follows it.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
@@ -34,9 +35,13 @@ func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
 }
 
 func TestAGridHasFlagsOnlyBesideACaveatThatPointsToThem(t *testing.T) {
-	for caveat, want := range map[string]string{"In the 3 cells " + Flagged + ", a job starves.": "*!", "This may be chance.": "*"} {
-		if got := gridOfTwoPolicies().besideCaveats([]string{caveat}).Rows[1].Cells[1].Marks; got != want {
-			t.Errorf("beside %q, the marks are %q, want %q", caveat, got, want)
-		}
+	flagging, other := notice.Doubt(notice.EngineVerdict, "In 3 cells, a job starves."), notice.Doubt(notice.Chance, "This may be chance.")
+	g := gridOfTwoPolicies()
+	g.FlaggedBy, g.Unflagged = notice.List{flagging}, &Grid{}
+	if g.besideCaveats(notice.List{other, flagging}) != g {
+		t.Error("the grid lacks its flags beside the caveat that points to them")
+	}
+	if g.besideCaveats(notice.List{other}) != g.Unflagged {
+		t.Error("the grid has flags to which no caveat points")
 	}
 }

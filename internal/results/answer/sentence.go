@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // A Role says what a sentence does in a headline. Its writer sets it, so that no reader depends on the words.
@@ -37,6 +38,17 @@ type Sentence struct {
 	// Row is the kind of row that has all that the sentence says, or PlainRow.
 	Row      RowKind
 	IsDetail bool // the format brief and the slides leave it out
+
+	// Opens says that a terminal shows this entry of a legend above the headline, which already uses its words.
+	Opens bool
+	// term and meaning are the parts of a Definition, which a terminal sets in two columns. They are "" in any other sentence.
+	term, meaning string
+	clause        string // of which NewStatement has made the Text, or ""
+}
+
+// Definition returns the entry of a legend that explains a term. of is the column with that heading, or "".
+func Definition(of ColumnID, term, meaning string) Sentence {
+	return Sentence{Text: text.Sentence(term + ": " + meaning), Of: of, term: term, meaning: meaning}
 }
 
 // in returns the words of the sentence for a medium.

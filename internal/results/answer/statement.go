@@ -20,6 +20,7 @@ type Statement struct {
 func NewStatement(premises []string, decision string, figures ...string) Statement {
 	given := lists.Filter(figures, func(clause string) bool { return clause != "" })
 	sentences := slices.Concat(Decision.Of(text.Sentence(decision)), Figures.Of(lists.Map(given, text.Sentence)...))
+	sentences[0].clause = decision
 	return Statement{Sentences: sentences, Premises: premises}
 }
 

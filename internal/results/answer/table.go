@@ -54,8 +54,8 @@ type RowKind int
 const (
 	PlainRow          RowKind = iota // a policy, a size or a cell that was asked for
 	RecordedRow                      // has the log's own waits
-	StepRow                          // adds one change to the row above
-	PackedRow                        // the row above, with packing
+	StepRow                          // has the changes of the row above, and one more
+	PackedRow                        // a policy or a shape of nodes, with packing
 	RecommendedRow                   // all recommended changes together
 	NeededRow                        // the fewest nodes that meet the target
 	HeadroomRow                      // those with headroom for a busier month
@@ -67,6 +67,7 @@ const (
 // The words that writers add to the labels of rows.
 const (
 	TodayMark       = " (today)"
+	LikeTodayMark   = " (like today)" // the site's scheduler is not known, and this row matches its log
 	AdvisedMark     = " *"
 	otherSchedulers = "If you moved to:"
 )
@@ -144,6 +145,9 @@ func (r Row) MarkedLabels() []string {
 	if r.IsToday {
 		*last += TodayMark
 	}
+	if r.IsLikeToday {
+		*last += LikeTodayMark
+	}
 	*last += r.Marks
 	if r.isMarked {
 		*last += AdvisedMark
@@ -187,7 +191,7 @@ func (t BriefTable) withMarkedAdvice() (marked BriefTable, legend []Sentence) {
 		t.Rows[i].Runs = nil // a screen has only figures
 		if row.Advised {
 			t.Rows[i].isMarked = true
-			legend = Plain("* advised.")
+			legend = Plain("* recommended.")
 		}
 	}
 	return t, legend

@@ -161,10 +161,12 @@ func (c TeamChange) outcomeInWords() string {
 
 // Legend returns the sentences under the table, or "".
 func (t *Teams) Legend() string {
+	return strings.TrimSpace(t.Caption + " " + t.remarks())
+}
+
+// remarks is Legend without the Caption.
+func (t *Teams) remarks() string {
 	var sentences []string
-	if t.Caption != "" {
-		sentences = append(sentences, t.Caption)
-	}
 	if t.ofAll != "" {
 		sentences = append(sentences, t.ofAll)
 	}
@@ -181,5 +183,6 @@ func (t *Teams) lines(width int) []tableprint.StyledLine {
 	if t == nil {
 		return nil
 	}
-	return append(tableprint.Compact(new(t.Grid()), width), tableprint.Dim.Lines(hanging("", "", t.Legend())...)...)
+	// Below the table, the caption would seem to be about the next table.
+	return slices.Concat(plain(hanging("", "", t.Caption)...), tableprint.Compact(new(t.Grid()), width), tableprint.Dim.Lines(hanging("", "", t.remarks())...))
 }

@@ -1,13 +1,13 @@
 package answer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // mostNamedChanges keeps a headline short enough for a title.
@@ -15,54 +15,39 @@ const mostNamedChanges = 3
 
 // A WhatIf is what all rows of an answer have, and today's cluster lacks. The zero value is today's cluster.
 type WhatIf struct {
-	Changes []string // in words that follow "with", such as "twice the demand"
-	Labels  []string // that the user has given to rows, and whose capital letters must stay
+	Changes []string // in words that follow "with" or "given", such as "twice the demand"
 }
 
-// begin names the changes in the first of some sentences, which becomes the title of a page or a slide. It skips those that
-// the sentence is already about.
+// without returns the what-if without some changes that a sentence names itself.
+func (w WhatIf) without(named []string) WhatIf {
+	return WhatIf{Changes: lists.Filter(w.Changes, func(change string) bool { return !slices.Contains(named, change) })}
+}
+
+// begin names the changes in the first of some sentences, which becomes the title of a page or a slide. It says "given", so that the
+// title may go on with a change of its own, as in "Given twice the demand, with 4 more nodes, …".
 func (w WhatIf) begin(sentences []Sentence) []Sentence {
-	if len(sentences) == 0 {
+	if len(sentences) == 0 || len(w.Changes) == 0 || sentences[0].Code == notice.WhatIfEffect { // that note names the changes
 		return sentences
 	}
-	title := sentences[0]
-	unnamed := lists.Filter(w.Changes, func(change string) bool { return !hasPhrase(title.Text, change) })
-	if len(unnamed) == 0 {
-		return sentences
-	}
-	if len(unnamed) > mostNamedChanges {
-		rest := text.Count(len(unnamed)-mostNamedChanges, "more change")
-		unnamed = append(unnamed[:mostNamedChanges], rest)
+	changes := w.Changes
+	if len(changes) > mostNamedChanges {
+		changes = append(changes[:mostNamedChanges:mostNamedChanges], text.Count(len(changes)-mostNamedChanges, "more change"))
 	}
 
-	first := "With " + text.List(unnamed) + ", " + w.asClause(title.Text)
-	if rest, hasOwnChange := strings.CutPrefix(title.Text, "With "); hasOwnChange {
-		first = "With " + text.List(append(unnamed, rest))
-	}
-	title.Text = first
+	title := sentences[0]
+	title.Text = "Given " + text.List(changes) + ", " + title.continuing()
 	return append([]Sentence{title}, sentences[1:]...)
 }
 
-// hasPhrase matches whole words, so that "14 nodes" does not pass for "4 nodes".
-func hasPhrase(sentence, phrase string) bool {
-	isFollowedBy := func(end string) bool { return strings.Contains(sentence+" ", " "+phrase+end) }
-	return slices.ContainsFunc([]string{" ", ", ", ": ", ". "}, isFollowedBy)
-}
-
-// capitalised matches a first word to which text.Sentence may have given its capital letter.
-var capitalised = regexp.MustCompile(`^([A-Z][a-z]*)[ ,:']`)
-
-// asClause lets a sentence continue another. A name keeps its capital letter.
-func (w WhatIf) asClause(sentence string) string {
-	match := capitalised.FindStringSubmatch(sentence)
-	if match == nil {
-		return sentence
+// continuing returns the Text without the capital letter that text.Sentence has given it. A sentence that has kept its clause may
+// begin with a name, and any other must begin with an ordinary word or an abbreviation.
+func (s Sentence) continuing() string {
+	letters := []rune(s.Text)
+	switch {
+	case s.clause != "" && text.Sentence(s.clause) == s.Text:
+		return s.clause[:1] + s.Text[1:]
+	case len(letters) > 1 && (unicode.IsLower(letters[1]) || letters[1] == ' '):
+		return strings.ToLower(string(letters[0])) + string(letters[1:])
 	}
-
-	word := match[1]
-	beginsWithWord := func(label string) bool { return strings.HasPrefix(label+" ", word+" ") }
-	if metrics.IsPolicyTitle(word) || slices.ContainsFunc(w.Labels, beginsWithWord) {
-		return sentence
-	}
-	return strings.ToLower(word) + sentence[len(word):]
+	return s.Text
 }

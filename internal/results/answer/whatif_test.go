@@ -3,23 +3,31 @@ package answer
 import (
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 func TestAWhatIfBeginsTheFirstSentence(t *testing.T) {
-	w := WhatIf{Changes: []string{"4 nodes"}, Labels: []string{"Fast lane"}}
-	for sentence, want := range map[string]string{
-		"Buy one.":                  "With 4 nodes, buy one.",
-		"Kueue wins.":               "With 4 nodes, Kueue wins.",
-		"A100 wins.":                "With 4 nodes, A100 wins.",
-		"Fast lane wins.":           "With 4 nodes, Fast lane wins.",
-		"With packing, it wins.":    "With 4 nodes and packing, it wins.",
-		"So with 4 nodes, it wins.": "So with 4 nodes, it wins.",
-		"Rent 14 nodes.":            "With 4 nodes, rent 14 nodes.",
+	w := WhatIf{Changes: []string{"4 nodes"}}
+	ofNote := Statement{Sentences: []Sentence{{Text: "With 4 nodes, it rises.", Code: notice.WhatIfEffect}}}
+	for want, s := range map[string]Statement{
+		"Given 4 nodes, buy one.":               {Sentences: Decision.Of("Buy one.")},
+		"Given 4 nodes, A100 wins.":             {Sentences: Decision.Of("A100 wins.")},
+		"Given 4 nodes, Kueue wins.":            NewStatement(nil, "Kueue wins"),
+		"Given 4 nodes, with packing, it wins.": NewStatement(nil, "with packing, it wins"),
+		"With 4 nodes, it rises.":               ofNote,
 	} {
-		got := Statement{Sentences: Decision.Of(sentence, "Figures."), WhatIf: w}.String()
-		if got != want+" Figures." {
-			t.Errorf("statement = %q, want it to begin with %q", got, want)
+		s.WhatIf = w
+		if got := s.String(); got != want {
+			t.Errorf("statement = %q, want %q", got, want)
 		}
+	}
+}
+
+func TestAnEffectDoesNotRepeatItsChanges(t *testing.T) {
+	b := &Brief{EffectSentences: Decision.Of("With growth, it rises."), EffectNames: []string{"growth"}, WhatIf: WhatIf{Changes: []string{"an outage", "growth"}}}
+	if got, want := (&Answer{Brief: b}).Conclusion(nil)[0], "Given an outage, with growth, it rises."; got != want {
+		t.Errorf("headline = %q, want %q", got, want)
 	}
 }
 

@@ -25,6 +25,8 @@ type Setup struct {
 	LacksPoolFlavors bool `json:"lacks_pool_flavors,omitempty"`
 	// IsToday marks the scheduler that the cluster is known to run, among several policies without steps.
 	IsToday bool `json:"is_today,omitempty"`
+	// NamedByLabel says that the user has typed the policy's label in a comparison, so that the answer calls it by that label.
+	NamedByLabel bool `json:"named_by_label,omitempty"`
 	// OneNode says that the cluster has a single node, so that Placement decides nothing.
 	OneNode bool `json:"one_node,omitempty"`
 	// PodsFillNodes says that every pod asks for all GPUs of a node, so that Placement decides nothing either.

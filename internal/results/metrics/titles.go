@@ -2,9 +2,7 @@ package metrics
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
-	"slices"
 	"strings"
 )
 
@@ -139,11 +137,6 @@ var policyTitles = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue
 
 // PolicyTitle names the policy of a Run in words. A label that a user has chosen stays as it is.
 func PolicyTitle(label string) string { return cmp.Or(policyTitles[label], label) }
-
-// IsPolicyTitle reports whether a name is the PolicyTitle of a built-in policy.
-func IsPolicyTitle(name string) bool {
-	return slices.Contains(slices.Collect(maps.Values(policyTitles)), name)
-}
 
 // Title names a metric in words, without an article: "p95 wait", "GPU-hours of discarded progress".
 // A title that does not say otherwise counts the GPU-hours of the measurement window.

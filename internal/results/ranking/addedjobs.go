@@ -3,6 +3,7 @@ package ranking
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -101,6 +102,36 @@ func (w *headlineWriter) tradeOfAddedJobs(p *judgedPoint, a, b *Candidate) strin
 	ofAdded := fmt.Sprintf("%sthe %s is %s %s, and %s %s", p.where(), addedWaitTitle(a.addedJobs()), a.addedWaitText(), a.under(), b.addedWaitText(), b.under())
 	ofOthers := fmt.Sprintf("The other jobs' %s is %s %s, and %s %s.", metrics.Title(metric), rounded(a, metric), a.under(), rounded(b, metric), b.under())
 	return text.Sentence(ofAdded) + " " + ofOthers
+}
+
+// cheaperWayToStart names a row with other settings, such as preemption, that starts the added jobs as soon as the faster side of
+// their trade does, and delays the other jobs clearly less. It is nil if there is none.
+func (w *headlineWriter) cheaperWayToStart() []answer.Sentence {
+	c := w.contest
+	if !w.tradesAddedJobs() || len(c.terms.HeldAxes) == 0 {
+		return nil
+	}
+	traded := c.worstPoint(w.trading)
+	best := slices.MinFunc([]*Candidate{traded.leader(), traded.Rows[w.trading]}, byAddedWait)
+
+	var sentences []answer.Sentence
+	for _, p := range c.points {
+		hasOtherLoad := slices.ContainsFunc(slices.Collect(maps.Keys(p.Values)), func(axis string) bool {
+			return p.Values[axis] != traded.Values[axis] && !slices.Contains(c.terms.HeldAxes, axis)
+		})
+		if p == traded || hasOtherLoad {
+			continue
+		}
+		for at, row := range p.Rows {
+			if shorterAddedWait(best, row) == A || compared(row, best).WorkDelay != A || row.leavesMoreUndoneThan(best) {
+				continue
+			}
+			best = w.cite(p, at)[0]
+			sentences = answer.Reservation.Of(fmt.Sprintf("There is a third way: %s and %s, the %s is %s, and the other jobs' work delay is %s.",
+				p.at(), row.under(), addedWaitTitle(row.addedJobs()), row.addedWaitText(), rounded(row, metrics.WorkDelay)))
+		}
+	}
+	return sentences
 }
 
 // addedJob returns the only job that a what-if adds, or nil.

@@ -21,6 +21,7 @@ type Row struct {
 	Kind               answer.RowKind
 	Marks              string // see MarksOf
 	IsToday, IsAdvised bool
+	IsLikeToday        bool // see answer.LikeTodayMark
 }
 
 // With returns the row with its figures as data, and with its cell in each of some columns.
@@ -32,7 +33,7 @@ func (r Row) With(columns []Measure) answer.Row {
 	if r.Kind == answer.PackedRow || r.needsPacking() {
 		row.Changes = []string{string(metrics.PackingStep)}
 	}
-	row.Kind, row.IsToday = r.Kind, r.IsToday
+	row.Kind, row.IsToday, row.IsLikeToday = r.Kind, r.IsToday, r.IsLikeToday
 	row.Labels, row.Marks = r.Labels, r.Marks
 	row.Cells = lists.Map(columns, func(m Measure) string { return m.Cell(r.Candidate) })
 	return row
@@ -79,7 +80,13 @@ func fittedTable(headings []string, rows []Row, columns []Measure) answer.BriefT
 		}
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.ID == dropped.ID })
 	}
-	return TableOf(headings, rows, columns)
+
+	t := TableOf(headings, rows, columns)
+	slowdown := lists.Find(t.Columns, func(c *answer.Column) bool { return c.ID == Slowdown.ID })
+	if slowdown != nil && tableprint.LeastWidth(new(t.Grid()))+len(answer.AdvisedMark) > answer.ScreenWidth {
+		slowdown.Heading = Slowdown.ShortHeading()
+	}
+	return t
 }
 
 func markedRows(rows []Row) []Row {

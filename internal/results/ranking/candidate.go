@@ -20,9 +20,17 @@ type Candidate struct {
 	Sweep CellNamer
 	Origin
 
+	// NamedByLabel is that of metrics.Setup, for a caller whose runs do not store it.
+	NamedByLabel bool
+	// StepChanges are those that the label of a step or a recommendation names. It is nil for any other row.
+	StepChanges []string
+	// IsRecommendedRow marks the row with the recommended changes, if that is no step.
+	IsRecommendedRow bool
+
 	givenName string     // which AsSchedulers has replaced, or ""
 	plain     *Candidate // of which this is the Packed row, or nil
 	isSetting bool       // its Name is that of no scheduler
+	isQuoted  bool       // its Name is a word that the user has chosen, which a sentence could take for one of its own
 
 	// IsStopped says that a sweep has given each job one attempt, because nearly no gang can meet the readiness timeout.
 	IsStopped bool

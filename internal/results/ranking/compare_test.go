@@ -65,7 +65,7 @@ func TestRank(t *testing.T) {
 		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "between a and b makes no clear difference"},
 		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "between a and b makes no clear difference"},
 		{"the delays disagree", []Candidate{one("a", 100, 900, 0), one("b", 900, 100, 0)}, TradeOff, "b a", "under b"},
-		{"a little undone cannot win", []Candidate{one("a", 0, 0, 10), one("b", 900, 900, 0)}, TradeOff, "b a", "a leaves more undone"},
+		{"a little undone cannot win", []Candidate{one("a", 0, 0, 10), one("b", 900, 900, 0)}, TradeOff, "b a", "a leaves more work undone"},
 		{"more undone loses outright", []Candidate{one("a", 0, 0, 11), one("b", 900, 900, 0)}, Winner, "b", "against 11.0 under a"},
 		{"all leave work undone", []Candidate{one("a", 0, 0, 500), one("b", 0, 0, 500)}, Tie, "a b", "can never finish"},
 		{"a tie above a loser", []Candidate{one("a", 900, 900, 0), one("b", 0, 0, 0), one("c", 9, 9, 0)}, Tie, "b c", "against 15m under a"},

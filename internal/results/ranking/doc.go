@@ -39,7 +39,8 @@
 //     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.
 //   - The answer: answer.go builds it, brief.go assembles its opening, base.go chooses the row against which the others are set,
 //     and needless.go says what the screen leaves out. subject.go, basis.go,
-//     waiting.go, gpumodels.go and tiers.go each fill some of its lines. schedulers.go names the policies.
+//     waiting.go, gpumodels.go and tiers.go each fill some of its lines. schedulers.go names the policies, and
+//     labels.go the rows with changes.
 //   - Explanations: sentences.go says who loses and why, with badput.go for the lost GPU time, verdicts.go for
 //     deadlocks and the like, and gangs.go for gang scheduling that does not win.
 //   - Caveats: notes.go collects them. runnotes.go, loops.go, hold.go, operator.go and load.go warn of what a run did.

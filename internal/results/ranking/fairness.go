@@ -178,7 +178,14 @@ func (f *Finding) exclusionNotes() (notes notice.List) {
 	if f.Outcome == Single || f.Outcome == Tie {
 		weight = notice.Background
 	}
+	// The brief of a comparison of policies keeps a column of dashes, and its legend gives the reason.
+	inLegend, hasDashes := Slowdown.exclusionAmong(f.all)
+	hasDashes = hasDashes && len(lists.GroupBy(f.all, (*Candidate).Label)) > 1
 	for _, e := range f.excluded() {
+		if hasDashes && inLegend == e {
+			notes.Add(exclusionNote(e).Weighing(notice.Background))
+			continue
+		}
 		notes.Add(exclusionNote(e).Weighing(weight))
 	}
 	return notes

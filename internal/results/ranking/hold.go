@@ -1,8 +1,8 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -68,15 +68,6 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 
 // openingOfRow begins a sentence on a policy, a step or a cell of a sweep.
 func (c *Candidate) openingOfRow() string {
-	step, isStep := strings.CutPrefix(c.Name, "+ ")
 	inSweep := whereInSweep([]*Candidate{c}, nil)
-	switch {
-	case inSweep != "":
-		return strings.TrimSuffix(text.Sentence(inSweep), ".")
-	case isStep, c.Step() == metrics.BorrowingRow, c.Step() == metrics.NativeRow, c.Step() == metrics.SettingRow:
-		return "With " + step
-	case c.Step() == metrics.CombinedRow:
-		return "With the changes together"
-	}
-	return c.opening()
+	return capitalised(cmp.Or(inSweep, c.under()))
 }

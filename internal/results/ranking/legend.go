@@ -1,25 +1,38 @@
 package ranking
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file explains the columns and the marks of a table.
 
-// The definitions of the columns.
+// The definitions of the figures, for a chart.
 const (
-	DelayDefinition  = "Delay: how much later a job ends than on an empty cluster."
-	DelayLegend      = DelayDefinition + " The work delay weights each job by its GPU-hours."
-	shortDelayLegend = "Delay: time lost against an empty cluster, by job or by GPU-hour of work."
-	IdleDefinition   = "Idle: unused while jobs wait."
-	heldDefinition   = "Held: idle in incomplete gangs."
-	IdleLegend       = IdleDefinition + " " + heldDefinition
+	DelayDefinition = "Delay: how much later a job ends than on an empty cluster."
+	DelayLegend     = DelayDefinition + " The work delay weights each job by its GPU-hours."
+	IdleDefinition  = "Idle: unused although waiting jobs need them."
+	IdleLegend      = IdleDefinition + " Held: idle in jobs that have only some of their pods."
 )
+
+// columnDefinitions explains the columns of a table, apart from the delays.
+var columnDefinitions = []answer.Sentence{
+	answer.Definition(answer.WaitColumn, "p95 wait", "95% of the jobs start within this time"),
+	answer.Definition(answer.BusyColumn, "busy", "the share of the cluster's GPU time that jobs use"),
+	answer.Definition(answer.UndoneColumn, "undone", "the GPU-hours of the jobs that never finish"),
+	answer.Definition(answer.IdleColumn, "idle", "GPU-hours that went unused although waiting jobs needed them"),
+	answer.Definition(answer.HeldColumn, "held", "the idle GPU-hours of jobs that had started only some pods"),
+	answer.Definition(answer.SlowdownColumn, "slowdown", "communication time, compared with the best placement"),
+	answer.Definition(answer.RequeuesColumn, "requeues", "how often a job was evicted and queued again"),
+	answer.Definition(answer.PreemptionsColumn, "preemptions", "how often a job was evicted to make room for another"),
+}
 
 // The codes of the entries that may be of other schedulers alone.
 const (
@@ -34,13 +47,17 @@ func Legend(rows []*Candidate, columns []Measure) []answer.Sentence {
 	}
 
 	legend := slices.Concat(answer.Coded(onLooserRules, QuotaLegend(rows)...), dashLegend(rows))
-	if has(answer.WorkDelayColumn) {
-		legend = append(legend, answer.Sentence{Text: DelayLegend, Short: shortDelayLegend, Of: answer.WorkDelayColumn})
+	legend = append(legend, changesLegend(rows)...)
+	switch {
+	case has(answer.WorkDelayColumn) && has(answer.JobDelayColumn):
+		legend = append(legend, // the second needs the first, even in a table that leaves the job delay out
+			answer.Definition(answer.WorkDelayColumn, "job delay", "how much later the average job ends than on an empty cluster"),
+			answer.Definition(answer.WorkDelayColumn, "work delay", "the same, weighted by GPU-hours, so that large jobs count more"))
+	case has(answer.WorkDelayColumn):
+		legend = append(legend, answer.Definition(answer.WorkDelayColumn, "work delay",
+			"how much later jobs end than on an empty cluster, on average; each job is weighted by its GPU-hours"))
 	}
-	legend = append(legend, answer.Sentence{Text: IdleDefinition, Of: answer.IdleColumn})
-	if has(answer.HeldColumn) {
-		legend = append(legend, answer.Sentence{Text: heldDefinition, Of: answer.HeldColumn})
-	}
+	legend = append(legend, lists.Filter(columnDefinitions, func(d answer.Sentence) bool { return has(d.Of) })...)
 	return slices.Concat(legend, answer.Plain(GPUJobsLegend(rows)...))
 }
 
@@ -78,15 +95,30 @@ func dashLegend(all []*Candidate) (legend []answer.Sentence) {
 	return legend
 }
 
-// whyNotTopology serves the reader of a table in which topology has better figures than the advised row, which is about as good.
-func whyNotTopology(b *answer.Brief) []answer.Sentence {
-	advised := slices.IndexFunc(b.Table.Rows, func(row answer.Row) bool { return row.Advised })
-	if advised < 0 || answer.Only(b.Sentences, answer.Alternative) == nil {
+// whyNotFastest says why the row with the lowest work delay is not the recommended one among some rows of one scheduler. It is nil
+// if the recommended row reads as low, or if a note or the headline gives the reason.
+func whyNotFastest(rows []*Candidate, recommended *Candidate, r *metrics.Recommendation) []answer.Sentence {
+	rows = lists.Filter(rows, func(c *Candidate) bool { return c.hasWorkDelay() && !c.deadlockHidesDelays() })
+	if r == nil || r.MendsOnlyReplay() || r.NarrowUplinks != nil || !slices.Contains(rows, recommended) {
 		return nil
 	}
-	isOfTopology := func(row answer.Row) bool { return row.Policy == "gang-topology" }
-	if !slices.ContainsFunc(b.Table.Rows[:advised], isOfTopology) || isOfTopology(b.Table.Rows[advised]) {
+	fastest := slices.MinFunc(rows, byAmount(metrics.WorkDelay))
+	if rounded(fastest, metrics.WorkDelay) == rounded(recommended, metrics.WorkDelay) {
 		return nil
 	}
-	return answer.Details("Topology is hard to undo, so a row that is about as good without it is advised.")
+
+	reason := "its gain is too small or too uncertain to be worth the change"
+	switch {
+	case r.Declined != nil && r.Declined.After == fastest.delays():
+		reason = cmp.Or(declineReasons[r.Declined.Reason], reason)
+	case fastest.leavesMoreUndoneThan(recommended):
+		reason = "it leaves more work undone"
+	case fastest.Interventions() > recommended.Interventions():
+		reason = "its gangs block each other more often"
+	case fastest.score() > recommended.score():
+		reason = "its job delay is higher"
+	case compared(fastest, recommended).Winner == A && DifferTwofold(fastest.score(), recommended.score()): // no gain of this size is small
+		return nil
+	}
+	return answer.Plain(fmt.Sprintf("The row %q has a lower work delay than the recommended row, but %s.", fastest.Name, reason))
 }

@@ -127,7 +127,7 @@ func LoopNotesAmong(rows []*Candidate, advised, today *Candidate, remedy *metric
 	told := []*metrics.Run{advised.Runs[0]}
 	if today != nil && !advised.hasLastingLoop() && today.hasLastingLoop() {
 		condition := advised.under()
-		if advised.Step() != "" || advised.Name == RecommendedRow {
+		if advised.Step() != "" || advised.IsRecommendedRow {
 			condition = "with the recommended changes"
 		}
 		notes, told = EndedLoopNotes(today.Loop(), condition), append(told, today.Runs[0])
@@ -139,7 +139,7 @@ func LoopNotesAmong(rows []*Candidate, advised, today *Candidate, remedy *metric
 	if other >= 0 && !notes.Has(notice.LastingLoop) {
 		c := rows[other]
 		fact := loopSentence(c.openingOfRow()+", ", c.Loop())
-		notes.Add(notice.Doubt(loopOfOtherRow, "%s gangplan advises no setup with such a loop.", fact))
+		notes.Add(notice.Doubt(loopOfOtherRow, "%s gangplan recommends no setup with such a loop.", fact))
 	}
 	return append(notes, SkippedRoundNotes(lists.Map(rows, (*Candidate).Loop)...)...)
 }

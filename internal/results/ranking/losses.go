@@ -35,7 +35,7 @@ func TrimGroups(r *metrics.Run) {
 		g := &r.Groups[i]
 		isUnread := func(v metrics.Value) bool {
 			countsTier := g.Kind == metrics.ByPriority && v.Name == "work.jobs" // see TopTierColumn
-			return v.Name != metrics.JobDelay && v.Name != metrics.UndoneWork && !countsTier
+			return v.Name != metrics.JobDelay && v.Name != metrics.UndoneWork && v.Name != metrics.QuotaGPUHours && !countsTier
 		}
 		g.Metrics = slices.Clone(slices.DeleteFunc(g.Metrics, isUnread))
 	}

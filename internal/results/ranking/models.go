@@ -98,13 +98,13 @@ func speedAdvantage(winner, other *Candidate) string {
 }
 
 // speedAgainstDelay is for two candidates of which one has the faster GPUs, and the other is better in another measure.
-func speedAgainstDelay(fast, other *Candidate) string {
+func speedAgainstDelay(fast, other *Candidate, where string) string {
 	better := "delays jobs less"
 	if c := compared(other, fast); c.JobDelay != A && c.WorkDelay != A {
-		better = "leaves less undone"
+		better = "leaves less work undone"
 	}
-	return fmt.Sprintf("%s %s, but %s has faster GPUs, so its average job takes %s from submission to end, against %s.",
-		other.Name, better, fast.Name, rounded(fast, completion), rounded(other, completion))
+	return fmt.Sprintf("%s %s, but %s has faster GPUs, so its average job takes %s from submission to end, against %s%s.",
+		other.Name, better, fast.Name, rounded(fast, completion), rounded(other, completion), where)
 }
 
 // concludesFromSpeed reports whether the conclusion has the completion times already.

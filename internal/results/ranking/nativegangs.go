@@ -17,12 +17,13 @@ const (
 	onFewerVictimsCode notice.Code = "fewer-victims"
 )
 
-// nativeRowName names all in which the row with native gangs differs from today. r may be nil.
-func nativeRowName(r *metrics.Recommendation) string {
-	if r == nil || r.NativeGangs == nil || len(r.NativeGangs.Changes) == 1 {
-		return "native gangs alone"
+// changesOfNativeRow returns all in which the row with native gangs differs from today. r may be nil.
+func changesOfNativeRow(r *metrics.Recommendation) []string {
+	changes := []string{metrics.NativeGangsChange}
+	if r == nil || r.NativeGangs == nil {
+		return changes
 	}
-	return text.List(append([]string{"native gangs"}, besideNativeGangs(r.NativeGangs)...))
+	return lists.Distinct(append(changes, r.NativeGangs.Changes...))
 }
 
 // besideNativeGangs names the other changes of the setup with native gangs.
@@ -37,7 +38,8 @@ func whyNativeGangs(r *metrics.Recommendation) []answer.Sentence {
 	if !r.UsesNativeGangs() || r.NativeGangs == nil {
 		return nil
 	}
-	sentences := []string{"These native gangs are in beta, and your cluster has their API on, so you need no Kueue for them."}
+	sentences := []string{"These native gangs need no Kueue, but they are in beta.",
+		"Your cluster already serves their API. If it lacks the feature gate WorkloadWithJob, adding that gate restarts parts of the control plane."}
 	if kueue := r.NativeGangs.WithKueue; kueue != nil {
 		sentences = append(sentences, fmt.Sprintf("Kueue is not clearly better: with Kueue, %s.", delaysClause(*kueue)))
 	}

@@ -110,7 +110,7 @@ func (s *Steps) declineFastest(whatIfs []*Candidate) string {
 		delaysJobs:        worse("job delay", metrics.JobDelay),
 		gainsLittle:       "it neither takes a quarter off the work delay nor halves the job delay",
 	}
-	return fmt.Sprintf("A move to %s is not advised, as %s.", fastest.Name, reasons[s.objectionTo(fastest)])
+	return fmt.Sprintf("A move to %s is not recommended, because %s.", fastest.Name, reasons[s.objectionTo(fastest)])
 }
 
 // WhatIfsToReplay returns those that seem faster than the recommended row, which one replay can show by chance.

@@ -10,14 +10,14 @@ import (
 )
 
 func TestTheStoredRecommendationDecidesAndNotTheRanking(t *testing.T) {
-	for minutes, want := range map[float64]string{40: "+ packing", 10: RecommendedRow} {
+	for minutes, isOwnRow := range map[float64]bool{40: false, 10: true} {
 		today := fromToday("gang", metrics.DefaultStep, 50)
 		after := metrics.Delays{WorkSeconds: 60 * minutes, JobSeconds: 60 * minutes}
 		today.Setup.Step.Recommendation = &metrics.Recommendation{Changes: []string{"packing"}, After: after}
 
 		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40), borrowingWithPacking(minutes)).steps
-		if steps.Recommended.Name != want || !steps.briefRow(steps.Recommended).IsAdvised {
-			t.Errorf("after %v minutes, the advised row is %q, want %q", minutes, steps.Recommended.Name, want)
+		if steps.Recommended.IsRecommendedRow != isOwnRow || !steps.briefRow(steps.Recommended).IsAdvised {
+			t.Errorf("after %v minutes, the recommendation has a row of its own: %v, want %v", minutes, steps.Recommended.IsRecommendedRow, isOwnRow)
 		}
 	}
 }

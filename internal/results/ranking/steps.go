@@ -49,7 +49,7 @@ func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {
 	if slices.Contains(runs, nil) {
 		return nil
 	}
-	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin, isSetting: c.isSetting}
+	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin, isSetting: c.isSetting, isQuoted: c.isQuoted, NamedByLabel: c.isNamedByLabel()}
 }
 
 // StepsOf is NewSteps for stored runs, in which each row that is no policy lies with one. No other function lifts them out.
@@ -192,21 +192,25 @@ func (s *Steps) nameRows() {
 	default:
 		first.Name = "kube-scheduler"
 	}
+
+	var changes []string
 	for _, c := range s.All[1:] {
-		c.Name = "+ " + s.addition(c)
+		changes = s.changesOf(c, changes)
+		c.NameByChanges(first.Label(), changes)
 	}
 
 	if s.kueueAlone != nil {
-		s.kueueAlone.Name = "Kueue alone"
+		s.kueueAlone.NameByChanges(first.Label(), []string{gangAdmission})
 	}
 	if s.native != nil {
-		s.native.Name = nativeRowName(s.Facts().Recommendation)
+		s.native.NameByChanges(first.Label(), changesOfNativeRow(s.Facts().Recommendation))
 	}
 	if s.Borrowing != nil {
-		s.Borrowing.Name = "borrowing alone"
+		changes := []string{borrowing}
 		if first.hasResourceQuotas() { // which cannot lend
-			s.Borrowing.Name = "Kueue borrowing"
+			changes = []string{gangAdmission, borrowing}
 		}
+		s.Borrowing.NameByChanges(first.Label(), changes)
 	}
 	if s.exactTimes != nil {
 		s.exactTimes.Name = "exact time limits"
@@ -218,15 +222,22 @@ func (s *Steps) nameRows() {
 	}
 }
 
-// addition names what a step after the first adds.
-func (s *Steps) addition(step *Candidate) string {
-	switch {
-	case step.Step() != metrics.GangStep:
-		return string(step.Step())
-	case s.addsKueue(step):
-		return "Kueue"
+// changesOf returns all in which a later step differs from the first, given the changes of the step before it.
+func (s *Steps) changesOf(step *Candidate, earlier []string) []string {
+	changes := slices.Clone(earlier)
+	if step.Step() == metrics.TopologyStep && s.addsKueue(step) && !s.BeginsAtToday() { // it is the policy gang-topology as it comes
+		changes = nil
 	}
-	return "gang admission"
+	if step.Step() == metrics.GangStep || s.addsKueue(step) {
+		changes = lists.AppendNew(changes, gangAdmission)
+	}
+	if step.Step() != metrics.GangStep {
+		changes = append(changes, string(step.Step()))
+	}
+	if s.addsKueue(step) && s.lendsQuotas() {
+		changes = lists.AppendNew(changes, borrowing)
+	}
+	return changes
 }
 
 // addsKueue reports whether a step runs Kueue, which the first one does not.

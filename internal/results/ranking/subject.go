@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -24,8 +25,8 @@ func SubjectOf(f *Finding) (subject, inTerminal string) {
 	return Subject(all, scheduler)
 }
 
-// Subject says what some candidates simulated: the log, its jobs and its period, the cluster, and a scheduler unless
-// that is "". On a screen, the first date of the log gives way before the sentence takes a second line.
+// Subject says what some candidates simulated: the log, the cluster, a scheduler unless that is "", the jobs and their period. In a
+// terminal, the first date of the log gives way before the sentence takes a second line.
 func Subject(candidates []*Candidate, scheduler string) (subject, inTerminal string) {
 	if len(candidates) == 0 {
 		return "Simulated nothing.", "Simulated nothing."
@@ -34,26 +35,39 @@ func Subject(candidates []*Candidate, scheduler string) (subject, inTerminal str
 	if jobs == "1 jobs" {
 		jobs = "1 job"
 	}
-	period := amounts(candidates, "window.seconds", tableprint.Rounded)
+	period := amounts(candidates, "window.seconds", LengthInWords)
 	if candidates[0].Runs[0].Window == "own" {
 		period = ""
 	}
-	end := onCluster(candidates) + phrase(", under ", scheduler) + "."
+	setup := phrase(" under ", scheduler) + onCluster(candidates)
 
 	log := candidates[0].Runs[0].Log
 	if log == nil {
 		expected := lists.Map(candidates, func(c *Candidate) *demand.Expected { return c.setup().Expected })
-		subject = demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + end
+		subject = demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + setup + "."
 		return subject, subject
 	}
 	logs := lists.Map(candidates, func(c *Candidate) *metrics.Log { return c.Runs[0].Log })
-	start := log.Name + ": " + cmp.Or(metrics.JobsApart(logs...), jobs) + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
-	dated := start + phrase(" from ", log.Beginning()) + end
+	undated := fmt.Sprintf("Replayed %s%s: %s over %s", log.Name, setup, cmp.Or(metrics.JobsApart(logs...), jobs), cmp.Or(period, LengthInWords(log.Seconds)))
+	dated := undated + phrase(" from ", log.Beginning()) + "."
 	needsDate := log.Period != nil || slices.ContainsFunc(candidates, func(c *Candidate) bool { return c.Runs[0].Added != nil })
 	if needsDate || len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
 		return dated, dated
 	}
-	return dated, start + end
+	return dated, undated + "."
+}
+
+// LengthInWords writes the length of a log, as "28 days". A length under two days is written like a wait.
+func LengthInWords(seconds float64) string {
+	const day = 24 * 3600
+	switch days := seconds / day; {
+	case days < 2:
+		return tableprint.Rounded(seconds)
+	case days < 10:
+		return text.Trimmed(days, 1) + " days"
+	default:
+		return text.Number(days, 0) + " days"
+	}
 }
 
 // DrawnJobs precedes the Subject of a sweep with the demand of its made-up jobs, unless that has it. It may be "".

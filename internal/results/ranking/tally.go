@@ -74,7 +74,7 @@ func (c Case) summary() string {
 		}
 		return best + " tie"
 	case TradeOff:
-		return best + " are a trade-off"
+		return best + " are each better in some respect"
 	}
 	if c.ineligible != nil {
 		return "only " + best + " is eligible"

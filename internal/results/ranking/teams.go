@@ -94,17 +94,7 @@ func teamFigures(t metrics.Team) answer.TeamFigures {
 
 // markNamedTeams marks the teams whose quota or number of jobs differs between the sides. A change that does so to all names none.
 func markNamedTeams(changes []answer.TeamChange, before, after *Candidate, is teamsOfSide) {
-	quotas := func(c *Candidate) map[string]float64 {
-		hours := map[string]float64{}
-		window, _ := c.Runs[0].Metrics.Get("window.seconds")
-		for _, g := range c.Runs[0].Groups {
-			if quota, isKnown := g.Metrics.Get(metrics.QuotaGPUHours); isKnown && window > 0 {
-				hours[g.Name] = math.Round(quota * 3600 / window)
-			}
-		}
-		return hours
-	}
-	quotaBefore, quotaAfter := quotas(before), quotas(after)
+	quotaBefore, quotaAfter := quotasOf(before), quotasOf(after)
 	isNamed := func(c answer.TeamChange) bool {
 		return quotaBefore[c.Team] != quotaAfter[c.Team] || c.Jobs != is.means[c.Team].Jobs
 	}
@@ -114,6 +104,18 @@ func markNamedTeams(changes []answer.TeamChange, before, after *Candidate, is te
 			changes[i].IsNamed = isNamed(changes[i])
 		}
 	}
+}
+
+// quotasOf returns the GPUs of each queue's quota, as a mean over the window.
+func quotasOf(c *Candidate) map[string]float64 {
+	gpus := map[string]float64{}
+	window, _ := c.Runs[0].Metrics.Get("window.seconds")
+	for _, g := range c.Runs[0].Groups {
+		if quota, isKnown := g.Metrics.Get(metrics.QuotaGPUHours); isKnown && window > 0 {
+			gpus[g.Name] = math.Round(quota * 3600 / window)
+		}
+	}
+	return gpus
 }
 
 // teamsOfSide has the teams of a candidate that have submitted jobs.

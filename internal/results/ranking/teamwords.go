@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // onTeams returns the sentences of a headline that name the team which gains most, and the team which loses most.
@@ -50,6 +51,31 @@ func (e *Effect) onTeams() (sentences []string) {
 	return []string{"No team clearly gains or loses."}
 }
 
+// teamsWith returns those with an outcome, the largest change first.
+func (e *Effect) teamsWith(outcome answer.TeamOutcome) []answer.TeamChange {
+	return lists.Filter(e.teams.Changes, func(c answer.TeamChange) bool { return c.Outcome == outcome })
+}
+
+// tradeOfTeams is a clause that names the teams which gain and lose, if there are a few of both. It is "" if the effect has something
+// graver to say first, or is about other jobs than all.
+func (e *Effect) tradeOfTeams() string {
+	after := e.After.Setup
+	isPlain := after.Amount(metrics.UndoneJobs) == e.Before.Setup.Amount(metrics.UndoneJobs) && after.Runs[0].Added == nil && after.Runs[0].Capped == nil
+	if e.teams == nil || !isPlain || e.leadsWithOutage() || e.changesPreemption() || e.After.P95WaitSeconds == nil || e.overloadSentence() != "" {
+		return ""
+	}
+
+	gaining, losing := e.teamsWith(answer.Gains), e.teamsWith(answer.Loses)
+	if len(gaining) == 0 || len(losing) == 0 || len(gaining)+len(losing) > shownNames {
+		return ""
+	}
+	fare := func(teams []answer.TeamChange, verb string) string {
+		names := text.List(lists.Map(teams, func(c answer.TeamChange) string { return text.OneLine(c.Team) }))
+		return text.Plural(len(teams), "team "+names+" "+verb+"s", "teams "+names+" "+verb)
+	}
+	return fare(gaining, "gain") + ", but " + fare(losing, "lose")
+}
+
 // onTeam gives the p95 wait of the team that gains or loses most, unless the change lies elsewhere.
 func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
 	name, before, after := text.OneLine(c.Team), c.Today.P95WaitSeconds, c.After.P95WaitSeconds
@@ -66,6 +92,9 @@ func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
 	}
 	if e.After.ExpectedWait != nil { // the headline's other waits are corrected by the log's
 		figure = "simulated " + figure
+	}
+	if len(e.teamsWith(c.Outcome)) == 1 {
+		return fmt.Sprintf("The %s of team %s %s.", figure, name, change)
 	}
 	return fmt.Sprintf("Team %s %s most: its %s %s.", name, verb, figure, change)
 }

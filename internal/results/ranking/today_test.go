@@ -70,7 +70,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	for _, row := range Brief(f).Table.Rows {
 		labels = append(labels, row.Label())
 	}
-	if want := []string{"backfill", "+ topology", "kube-scheduler", "Kueue", "Kueue with topology"}; !slices.Equal(labels, want) {
+	if want := []string{"backfill", "topology", "kube-scheduler", "Kueue", "Kueue with topology"}; !slices.Equal(labels, want) {
 		t.Errorf("got the rows %q, want %q", labels, want)
 	}
 
@@ -154,7 +154,7 @@ func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	recommend(today, gangs, "pack pods and admit whole gangs", "packing", "gang-admission")
 	f := besideKubernetes(today, fromToday("volcano", metrics.PackingStep, 50), gangs)
 	pinConclusion(t, "steps-of-volcano", f)
-	if got := f.steps.All[2].Name; got != "+ gang admission" {
+	if got := f.steps.All[2].Name; got != "packing and gang admission" {
 		t.Errorf("the row is %q", got)
 	}
 }
@@ -187,7 +187,7 @@ func TestAnUncertainGainHasNoPrice(t *testing.T) {
 
 func TestAHoldNamesItsRowInWords(t *testing.T) {
 	for want, c := range map[string]*Candidate{
-		"With packing":  {Name: "+ packing"},
+		"With packing":  {Name: "packing", isSetting: true},
 		"With nodes=44": {Name: "kube-scheduler/nodes=44", Setting: "nodes=44", Sweep: settingNamer{}},
 		"Under Kueue":   {Name: "Kueue"},
 	} {
@@ -311,9 +311,9 @@ func TestTheSubjectNamesTheLogAndItsPeriod(t *testing.T) {
 		medium answer.Medium
 		want   string
 	}{
-		{"a.csv", answer.Text, "a.csv: 100 jobs in 2.0d from 2026-03-02 on 64 GPUs, under Kueue."},
-		{"a-name-that-fills-the-line.csv", answer.Text, "a-name-that-fills-the-line.csv: 100 jobs in 2.0d on 64 GPUs, under Kueue."},
-		{"a-name-that-fills-the-line.csv", answer.Page, "a-name-that-fills-the-line.csv: 100 jobs in 2.0d from 2026-03-02 on 64 GPUs, under Kueue."},
+		{"a.csv", answer.Text, "Replayed a.csv under Kueue on 64 GPUs: 100 jobs over 2 days from 2026-03-02."},
+		{"a-name-that-fills-the-line.csv", answer.Text, "Replayed a-name-that-fills-the-line.csv under Kueue on 64 GPUs: 100 jobs over 2 days."},
+		{"a-name-that-fills-the-line.csv", answer.Page, "Replayed a-name-that-fills-the-line.csv under Kueue on 64 GPUs: 100 jobs over 2 days from 2026-03-02."},
 	} {
 		r := rowOf("gang", "", "", 1)
 		r.Log = &metrics.Log{Name: c.name, From: "2026-03-02", Seconds: 2 * 86400}

@@ -73,10 +73,10 @@ func (c *Candidate) leverFor(cause string) Lever {
 }
 
 func (u UnchangedCause) sentences() []answer.Sentence {
-	reason, isKnown := map[Lever]string{QuotaLever: "quota", NodesLever: "free GPUs"}[u.Lever]
+	reason, isKnown := map[Lever]string{QuotaLever: "quota", NodesLever: "a lack of free GPUs"}[u.Lever]
 	if !isKnown {
 		return nil
 	}
-	const format = "%s%% of the remaining wait is for %s, which none of these policies removes."
-	return answer.Reservation.Of(fmt.Sprintf(format, text.Number(100*u.Share, 0), reason))
+	const format = "The larger problem is %s, which still causes %s%% of the waiting."
+	return answer.Reservation.Of(fmt.Sprintf(format, reason, text.Number(100*u.Share, 0)))
 }

@@ -31,8 +31,7 @@ const todaysPlace = "today"
 
 // rowUnder returns the row of a policy among some.
 func rowUnder(c *ranking.Candidate, all []*ranking.Candidate) row {
-	name := strings.Replace(c.Name, ranking.PackingMark, " with packing", 1)
-	return row{c, "under " + ranking.MarkedInChart(name, c, all)}
+	return row{c, ranking.MarkedInChart(c.Under(), c, all)}
 }
 
 // verdicts names those under which a figure can look good only because work was never done, or is "".

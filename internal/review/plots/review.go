@@ -303,7 +303,7 @@ func (s *arrangement) series() (all []policySeries) {
 		name := sweep.Describe(first, s.coloured)
 		key := first.Label()
 		isSetting := len(s.coloured) > 0 && !s.coloured[0].IsPolicy()
-		if slices.Contains(keys, key) || name == ranking.RecommendedRow || isSetting {
+		if slices.Contains(keys, key) || first.IsRecommendedRow || isSetting {
 			key = name
 		}
 		keys = append(keys, key)
@@ -311,7 +311,7 @@ func (s *arrangement) series() (all []policySeries) {
 	}
 	for _, same := range sweep.Groups(s.packedOf(s.shown), s.coloured...) {
 		packed := same[0]
-		name := cmp.Or(sweep.Describe(packed, s.coloured), ranking.SchedulerOf(packed.Label())) + ranking.PackingMark
+		name := cmp.Or(sweep.Describe(packed, s.coloured), packed.Scheduler()) + ranking.PackingMark
 		keys = append(keys, name)
 		all = append(all, policySeries{name: name, example: packed, isPacked: true})
 	}

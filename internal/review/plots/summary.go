@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -119,9 +118,6 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
 	c.remark(remarks...)
-	if slices.ContainsFunc(all, func(c *ranking.Candidate) bool { return strings.HasPrefix(c.Name, "+ ") }) {
-		c.remark("A row with + adds to the row above.")
-	}
 	c.SideEffects, c.HasEveryRow = figures, aside == nil && len(all) <= maxRows
 	return c
 }
@@ -282,7 +278,7 @@ func rowsOfRuns(f *ranking.Finding) (all []*ranking.Candidate, compared []row) {
 	return all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) })
 }
 
-// stepRows is rowsOfRuns for some steps. Their names need no table: today's says so, and the recommended one names its changes.
+// stepRows is rowsOfRuns for some steps. Today's row and the recommended row are marked.
 func stepRows(steps *ranking.Steps) (all []*ranking.Candidate, compared []row) {
 	for i, own := range steps.Rows() {
 		named := *own
@@ -293,11 +289,7 @@ func stepRows(steps *ranking.Steps) (all []*ranking.Candidate, compared []row) {
 			}
 			compared = []row{{&named, rowUnder(own, steps.All).where}}
 		case own == steps.Recommended && steps.NeedsChange():
-			name := ranking.SetupName(steps.Recommendation.Policy, steps.Recommendation.Changes)
-			compared = slices.Insert(compared, 0, row{&ranking.Candidate{Name: name, Runs: own.Runs}, "after the recommended changes"})
-			if own.Name == ranking.RecommendedRow {
-				named.Name = name
-			}
+			compared = slices.Insert(compared, 0, row{&ranking.Candidate{Name: own.Name, Runs: own.Runs}, "after the recommended changes"})
 			named.Name += " (" + ranking.RecommendedRow + ")"
 		}
 		all = append(all, &named)

@@ -112,7 +112,7 @@ func (a *Answer) remainingNotes() notice.List {
 	case a.After.Deadlock:
 		setup := "Today's setup"
 		if a.Verdict == Change {
-			setup = "Even the advised setup"
+			setup = "Even the recommended setup"
 		}
 		undone = notice.Doubt(notice.Deadlocks, "%s deadlocks: jobs of %s "+leftOut, setup, hours).
 			WithRemedy(". ", "Compare other schedulers with run --policy all")
@@ -255,7 +255,7 @@ func (a *Answer) evidenceNotes() notice.List {
 	return notice.List{n.WithShort("With so few jobs, this may be chance: check it on a longer log.")}
 }
 
-const tooShort = "This log is too short to tell."
+const tooShort = "This log is too short to tell which settings to change."
 
 func (a *Answer) untriedNotes() (notes notice.List) {
 	note := func(format string, args ...any) notice.Note {

@@ -26,10 +26,10 @@ func (a *Answer) refuseLoad(doubts notice.List) {
 	a.notes = doubts
 
 	if cause := doubts.Only(record.RootDoubts...); cause != nil {
-		a.Sentences = []string{"No advice is given, because " + cause[0].Text + ".", text.Sentence(cause[0].Remedy)}
+		a.Sentences = []string{"gangplan gives no advice, because " + cause[0].Text + ".", text.Sentence(cause[0].Remedy)}
 	} else {
 		next := notice.Doubt(loadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
-		first := []string{"No advice is given for this load.", "It can hardly be the cluster's: " + a.Doubts[0] + "."}
+		first := []string{"gangplan gives no advice, because this log does not look like the cluster's real load.", "The reason is that " + a.Doubts[0] + "."}
 		others := lists.Map(a.Doubts[1:], func(doubt string) string { return "Also, " + doubt + "." })
 		a.Sentences = slices.Concat(first, others, []string{next.Sentence()})
 		a.notes = notice.Join(doubts, notice.List{next})
@@ -104,7 +104,7 @@ func (a *Answer) measuredJobs() string {
 }
 
 func (a *Answer) changeSentences() []string {
-	steps := []string{"Advised: " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."}
+	steps := []string{"gangplan recommends " + strings.Join(lists.Map(a.Changes, Advice.Label), ", then ") + "."}
 	for i, c := range a.Changes {
 		parts := append([]string{fmt.Sprintf("(%d) %s", i+1, c.Text)}, c.Caveats...)
 		for _, r := range c.Risks {
@@ -134,7 +134,7 @@ func losersText(losers []Loser) string {
 }
 
 func (a *Answer) tooShortSentence() string {
-	return fmt.Sprintf("This one has %s. Advice takes %d in each of two parts, submitted over some hours at least.",
+	return fmt.Sprintf("This log has %s. Advice takes %d in each of two parts, submitted over some hours at least.",
 		text.Count(a.FirstJobs, "job"), demand.JobsPerPart)
 }
 

@@ -164,3 +164,16 @@ func Warn(d *report.Document, warnings notice.List) {
 	d.Warnings = slices.Concat(d.Warnings, warnings)
 	d.Findings = notice.Collect(notice.List(d.Findings), warnings, nil, nil)
 }
+
+// KeepTypedNames lets a comparison without steps call its policies by the labels that the user has typed.
+func KeepTypedNames(s *scenario.Scenario, outcomes []study.Outcome, typed []string) {
+	if len(outcomes) < 2 || s.Parsed().Steps {
+		return
+	}
+	for i, o := range outcomes {
+		if slices.Contains(typed, o.Label) && ranking.HasOtherName(o.Label) {
+			outcomes[i].Setup = new(*o.Setup)
+			outcomes[i].Setup.NamedByLabel = true
+		}
+	}
+}

@@ -20,7 +20,7 @@ func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
 	const fragmenting = `, {id: small, queue: a, count: 2, submit: 10h, gpus: 4, duration: 1h}, {id: large, queue: a, submit: 601m, gpus: 8, duration: 1h}`
 	for more, isCombined := range map[string]bool{"": false, fragmenting: true} {
 		d := compared(t, pair+more+"]}}", "")
-		hasRow := strings.Contains(rowsIn(d), "borrowing alone, recommended")
+		hasRow := strings.Contains(rowsIn(d), "borrowing, packing and borrowing")
 		if hasRow != isCombined || slices.Contains(d.Recommendation.Changes, "packing") != isCombined {
 			t.Errorf("the rows are %q, and the changes %q", rowsIn(d), d.Recommendation.Changes)
 		}

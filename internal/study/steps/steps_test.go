@@ -83,11 +83,11 @@ func rowsIn(d *report.Document) string {
 func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 	// A what-if is replayed here only if it makes the decisions of a step.
 	for today, want := range map[string]string{
-		"per-pod":       "kube-scheduler, + packing, + Kueue, + topology, Kueue alone",
-		"gang":          "Kueue, + packing, + topology",
+		"per-pod":       "kube-scheduler, packing, Kueue with packing, Kueue with packing and topology, Kueue",
+		"gang":          "Kueue, packing, packing and topology",
 		"gang-topology": "Kueue with topology",
 		"backfill":      "backfill, kube-scheduler (once), Kueue (once), Kueue with topology",
-		"yunikorn":      "YuniKorn, + packing, kube-scheduler, Kueue, Kueue with topology",
+		"yunikorn":      "YuniKorn, packing, kube-scheduler, Kueue, Kueue with topology",
 	} {
 		d := compared(t, fragmented+"today: "+today, "")
 		if got := rowsIn(d); got != want || len(d.Runs) != 3 {
@@ -102,7 +102,7 @@ func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
-	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill"
+	const want = "kube-scheduler, packing, Kueue with packing, Kueue with topology, Kueue, backfill"
 	if got := rowsIn(d); got != want || d.Today.Policy != "per-pod" || d.Recommendation.Policy != "per-pod" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
 		t.Errorf("the rows are %q, and today is %+v", got, d.Today)
 	}

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -36,6 +37,8 @@ type Dimension struct {
 	shortLabels []string // of the Values; nil unless some of them are lists or mappings
 
 	variesPacking bool // some axis of the sweep does
+
+	event string // such as "the reservation", if the axis has the times at which one starts; otherwise ""
 }
 
 // IsPolicy reports whether the values are policies, or the rows of the steps.
@@ -93,6 +96,8 @@ func (d *Dimension) Label(s *Setup) string {
 		return "on"
 	case d.isSwitch():
 		return "off"
+	case d.IsPolicy() && s.rowLabel != "":
+		return s.rowLabel
 	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.Cells[0].Policy: // the value may be an alias
 		return schedulerOf(s, d.variesPacking)
 	case d.IsPolicy():
@@ -114,6 +119,9 @@ func (d *Dimension) Label(s *Setup) string {
 // schedulerOf names the policy of a setup, with the packing that a new cluster has to set for it, unless an axis names that.
 func schedulerOf(s *Setup, variesPacking bool) string {
 	name := ranking.SchedulerOf(s.Cells[0].Policy)
+	if s.NamedByLabel {
+		name = s.Scheduler()
+	}
 	if variesPacking {
 		return name
 	}
@@ -125,6 +133,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 	switch {
 	case d.IsPolicy():
 		return d.Label(s)
+	case d.event != "":
+		return d.startOfEvent(d.Label(s))
 	case d.isRatio():
 		return d.Label(s) + " " + d.Title
 	case d.counts != "" && d.size(s) == 0:
@@ -160,8 +170,24 @@ func (d *Dimension) Phrase(s *Setup) string {
 	case d.quotaQueue() != "", d.setsNumber("waitForPodsReady.timeout") && d.Title == file.TitleOf(d.Paths[0]):
 		return file.InWords(d.Paths[0] + "=" + d.value(s))
 	}
+	if _, isOrdered := d.magnitude(s); !isOrdered && !d.isSwitch() { // two plain words would not read as a setting and its value
+		return d.Title + "=" + d.Label(s)
+	}
 	return d.Title + " " + d.Label(s)
 }
+
+// nameEvent gives its words to an axis that moves one of a scenario's events, since the name of that field is only "at".
+func (d *Dimension) nameEvent(events []file.Event) {
+	for i, e := range events {
+		if slices.Equal(d.Paths, []string{fmt.Sprintf("events[%d].at", i)}) {
+			d.event = cmp.Or(map[string]string{"reserve": "the reservation", "maintenance": "the maintenance"}[e.Do], "the event")
+			d.Title = "start of " + d.event
+		}
+	}
+}
+
+// startOfEvent takes one time, or a range of times.
+func (d *Dimension) startOfEvent(times string) string { return d.event + " starting at " + times }
 
 // inWords writes a value as the answer to --set does. It returns "" if that has no words for it.
 func (a *Axis) inWords(value string) string { return a.InWordsOn(value, "") }
@@ -244,7 +270,7 @@ func (g *pointGrid) countSizes(d *Dimension) {
 
 // preposition goes before a Phrase, as in "at 12 nodes" and "with no outage".
 func (d *Dimension) preposition() string {
-	if d.hasOwnWords() {
+	if d.hasOwnWords() || d.event != "" {
 		return "with"
 	}
 	return "at"

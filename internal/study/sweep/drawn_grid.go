@@ -59,7 +59,7 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 		case r.Shared(r.Pair()) != "": // the other values of its cell are no advice
 			return offered, "quoted in the headline"
 		}
-		return offered, "advised"
+		return offered, "recommended"
 	case r.advisedSetup() != nil: // and not the rows that are about as good
 		return []*Setup{r.advisedSetup()}, first.meaning
 	case isRanked, r.ChoiceLeads():

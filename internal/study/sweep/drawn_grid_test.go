@@ -66,8 +66,8 @@ func TestTheMarkOfAPolicyAdvisesNoNetwork(t *testing.T) {
 	policies := axisOn("policy", "gang", "per-pod")
 
 	for want, other := range map[string]Axis{
-		"advised":                             axisOn("waitForPodsReady.timeout", "5m", "30m"),
-		"advised, and quoted in the headline": axisOn(uplinks, "2", "4"),
+		"recommended":                             axisOn("waitForPodsReady.timeout", "5m", "30m"),
+		"recommended, and quoted in the headline": axisOn(uplinks, "2", "4"),
 	} {
 		r := reviewOf(madeUpSweep([]Axis{policies, other}, gangWins))
 		if got := r.choiceMark(r.Setups).meaning; got != want {
@@ -88,7 +88,7 @@ func TestATitleDoesNotNameTodaysClusterAsACell(t *testing.T) {
 
 	both := append(setupsWith(r, "per-pod 10"), r.Baseline)
 	got := []string{r.Apart(both[0], both), r.Apart(both[1], both)}
-	if want := []string{"under kube-scheduler (10 nodes)", "today under Kueue"}; !slices.Equal(got, want) {
+	if want := []string{"under per-pod (10 nodes)", "today under gang"}; !slices.Equal(got, want) {
 		t.Errorf("names = %q, want %q", got, want)
 	}
 

@@ -61,7 +61,7 @@ func (sp *Space) Apart(s *Setup, others []*Setup) string {
 	case sp.IsRecommended(s):
 		words = append(words, "after the recommended changes")
 	case sp.isPacked(s):
-		words = append(words, "under "+ranking.SchedulerOf(s.Label())+" with packing")
+		words = append(words, "under "+ranking.WithPacking(s.Scheduler()))
 	case slices.Contains(differing, policy):
 		words = append(words, "under "+sp.gridLabel(policy, s))
 	}

@@ -83,5 +83,5 @@ func TestFindingInEveryFormat(t *testing.T) {
 func TestABriefHasTheNamedMetrics(t *testing.T) {
 	const metric = "metrics: [delay.work_seconds, wait.max_seconds]"
 	wantInBrief(t, written(t, sweepOfBatch(t, bySize+metric), "brief"), "2 (today) 100% 34,560 17h 17h 34h")
-	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "Kueue 2 (today) 34,560 17h 34h", "4 69,120 5.5h 11h")
+	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "gang 2 (today) 34,560 17h 34h", "4 69,120 5.5h 11h")
 }

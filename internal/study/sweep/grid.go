@@ -149,7 +149,17 @@ func (r *Review) layoutAround(columns *Dimension, leastFreeAxes int) Layout {
 func (r *Review) setupsIn(layout Layout) []*Setup { return layout.among(r.Shown()) }
 
 func (r *Review) gridAs(layout Layout) *answer.Grid {
-	figure, marks := r.GridMeasure(), r.marks()
+	all := r.marks()
+	grid := r.gridWith(layout, all)
+	if len(r.flagged) > 0 {
+		grid.FlaggedBy = r.flaggedBy
+		grid.Unflagged = r.gridWith(layout, lists.Filter(all, func(m mark) bool { return m.sign != flagMark }))
+	}
+	return grid
+}
+
+func (r *Review) gridWith(layout Layout, marks marks) *answer.Grid {
+	figure := r.GridMeasure()
 	setups := r.setupsIn(layout)
 	places := r.Place(setups, layout)
 

@@ -118,14 +118,14 @@ func (r *Review) choiceMark(among []*Setup) mark {
 	}
 
 	first := r.choices[0]
-	m := mark{meaning: "advised", setups: first.advised}
+	m := mark{meaning: "recommended", setups: first.advised}
 	hasConditions := slices.ContainsFunc(r.Except(first.axes...), func(d *Dimension) bool { return d.Role != ChoiceRole && len(d.Values) > 1 })
 	switch {
 	case first.headline.IsOpen():
 		meaning := strings.TrimSpace("best, or about as good " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
 	case hasConditions: // a reader would else take the size, demand or network of that cell to be advised too
-		m.meaning = "advised, and quoted in the headline"
+		m.meaning = "recommended, and quoted in the headline"
 	}
 	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !r.isPacked(s) || slices.Contains(among, s) })
 
@@ -204,7 +204,7 @@ func (r *Review) WordLegend(m *Measure, setups []*Setup) (legend []string) {
 // GridTitle names a figure. A cell has room only for the top of a range.
 func (sp *Space) GridTitle(m *Measure) string {
 	if m.IsReal {
-		return m.Title + " (cautious estimate)"
+		return m.Title + ", upper end of its range"
 	}
 	return m.Title
 }

@@ -3,7 +3,6 @@ package sweep
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -15,9 +14,6 @@ import (
 // This file makes the short table under a grid, which has the other figures of the cells that the headline rests on.
 
 const mostShortRows = 5
-
-// recommendedSettings follows a size in a label. The word "recommended" alone would seem to advise that size.
-const recommendedSettings = ranking.RecommendedRow + " settings"
 
 // shortRows returns today's setup, and then those that the headline quotes.
 func (r *Review) shortRows() []*Setup {
@@ -79,10 +75,10 @@ func (r *Review) shortRow(s *Setup, rows []*Setup) ranking.Row {
 	}
 	hasBlocks := r.Policy() != nil && r.hasBlocksOfSettings(r.Policy())
 	if hasBlocks && s != r.Baseline && r.IsRecommended(s) {
-		labels[0] = strings.TrimPrefix(labels[0]+", "+recommendedSettings, today+", ")
+		labels[0] = withComma(cmp.Or(r.settingOf(s), label(s, r.sizeAxes()))) + r.Policy().Label(s)
 	}
 	if r.Policy() != nil && !hasBlocks || r.Packed != nil {
-		policy := ranking.SchedulerOf(s.Label())
+		policy := s.Scheduler()
 		if s != r.Baseline {
 			policy = cmp.Or(r.policyOf(s), policy)
 		}

@@ -184,7 +184,7 @@ func TestTheShortTableCallsNoOtherPolicyToday(t *testing.T) {
 	r := reviewOf(s)
 	rows := setupsWith(r, "gang 1", "per-pod 1")
 	got := lists.Map(rows, func(s *Setup) []string { return r.shortRow(s, rows).With(nil).MarkedLabels() })
-	want := [][]string{{"today's setting", "Kueue (today)"}, {"today's setting", "kube-scheduler"}}
+	want := [][]string{{"today's setting", "gang (today)"}, {"today's setting", "per-pod"}}
 	if !slices.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("labels = %q, want %q", got, want)
 	}

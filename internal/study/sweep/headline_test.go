@@ -81,12 +81,11 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	}
 }
 
-func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
-	for policies, want := range map[string]bool{"policy=kueue,volcano": false, "policy=gang,volcano": true} {
+func TestASweepCallsAPolicyAsTheUserHasTypedIt(t *testing.T) {
+	for policies, want := range map[string]string{"policy=kueue,volcano": "Kueue", "policy=gang,volcano": "gang"} {
 		s := storedSweep(t, shortOfQuota, policies)
-		explainsNames := func(entry answer.Sentence) bool { return entry.Code == answer.TypedNames }
-		if got := slices.ContainsFunc(briefing{s.Review(s.AllCells())}.brief().Legend, explainsNames); got != want {
-			t.Errorf("%s: the legend explains gang: %v, want %v", policies, got, want)
+		if got := (briefing{s.Review(s.AllCells())}).brief().Table.Rows[0].Label(); got != want {
+			t.Errorf("%s: the first row is %q, want %q", policies, got, want)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 )
 
 // This file names the cells of a sweep, and sets of them, for every sentence, legend and label.
@@ -71,7 +72,7 @@ func (sp *Space) policyOf(s *Setup) string {
 	isAsToday := policy == nil || sp.advises() && policy.IsToday(s)
 	switch isPacked := slices.Contains(sp.Packed, s); {
 	case isAsToday && isPacked:
-		return ranking.SchedulerOf(s.Label()) + ranking.PackingMark
+		return s.Scheduler() + ranking.PackingMark
 	case isPacked:
 		return policy.Label(s) + ranking.PackingMark
 	case isAsToday:
@@ -126,22 +127,24 @@ func (sp *Space) rangeOf(d *Dimension, setups []*Setup) string {
 	if magnitude(low) == magnitude(high) || slices.ContainsFunc(sp.Setups, isGap) {
 		return ""
 	}
-	return d.wordsFor(high, d.Label(low)+" to "+d.Label(high))
+	return d.wordsFor(d.Label(low) + " to " + d.Label(high))
 }
 
-// wordsFor is the term of a setup with other words in the place of its value.
-func (d *Dimension) wordsFor(s *Setup, values string) string {
-	if d.isFactor() {
+// wordsFor is the term of the axis with a range in the place of one value.
+func (d *Dimension) wordsFor(values string) string {
+	switch {
+	case d.isFactor(), d.isRatio():
 		return values + " " + d.Title
+	case d.event != "":
+		return d.startOfEvent(values)
+	case d.counts != "":
+		return values + " " + d.counts + "s"
+	case d.setsNumber(matrix.RacksPath) && d.Role == SizeRole:
+		return values + " racks"
+	case d.setsNumber("cluster.synthetic.hosts") && d.Role == SizeRole:
+		return values + " hosts per rack"
 	}
-
-	words := strings.Fields(d.term(s))
-	at := slices.Index(words, d.Label(s))
-	if at < 0 {
-		return d.Title + " " + values
-	}
-	words[at] = values
-	return strings.Join(words, " ")
+	return cmp.Or(d.inWords(values), d.Title+" "+values)
 }
 
 // rangeAlongOneAxis names setups as a range of values, if they form one and are more than a sentence may list. It returns ""
@@ -178,6 +181,8 @@ func (sp *Space) sharedBy(setups, among []*Setup) string {
 			others = append(others, "the recommended changes")
 		case sp.hasBlocksOfSettings(d) && !slices.ContainsFunc(setups, sp.IsRecommended): // both blocks have the same scheduler
 			others = append(others, "today's settings")
+		case d.IsPolicy() && !slices.ContainsFunc(setups, func(s *Setup) bool { return s.StepChanges == nil }):
+			others = append(others, values)
 		case d.IsPolicy():
 			policies = append(policies, values)
 		case d.Role == SizeRole:
@@ -215,6 +220,9 @@ func after(preposition string, phrases []string) string {
 func (r judging) actionOf(s *Setup, on []*Dimension) string {
 	changed := r.changedOn(s, on)
 	switches := lists.Filter(changed, (*Dimension).isSwitch)
+	if len(on) == 1 && on[0].event != "" {
+		return fmt.Sprintf("start %s at %s", on[0].event, on[0].Label(s))
+	}
 	if switches == nil {
 		return "use " + r.combinationOf(s, on)
 	}
@@ -228,10 +236,10 @@ func (r judging) actionOf(s *Setup, on []*Dimension) string {
 
 // switchAction has the words of a recommendation for the switches that one can name.
 func (d *Dimension) switchAction(s *Setup) string {
-	switch d.Phrase(s) {
-	case "borrowing":
+	switch isOn := d.value(s) == "true"; {
+	case isOn && d.Sets("borrowing"):
 		return "let the queues borrow"
-	case "packing":
+	case isOn && d.Sets("packing"):
 		return "pack pods"
 	}
 	return fmt.Sprintf("turn %s %s", d.Label(s), d.Title)

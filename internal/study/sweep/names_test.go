@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func quotaAxis(queue string, values ...string) Axis {
@@ -53,14 +55,14 @@ func TestASetOfCellsIsNamedByWhatTheyShare(t *testing.T) {
 	axes := []Axis{axisOn("policy", "per-pod", "gang"), axisOn("nodes", "8", "12", "16", "20"), axisOn("scale.demand", "1", "2")}
 	for want, values := range map[string][]string{
 		"on 8 nodes":                                  {"per-pod 8 1", "per-pod 8 2", "gang 8 1", "gang 8 2"},
-		"under kube-scheduler on 12 nodes":            {"per-pod 12 1", "per-pod 12 2"},
-		"under Kueue on 8 to 16 nodes with 2× demand": {"gang 8 2", "gang 12 2", "gang 16 2"},
-		"under Kueue on 8 nodes with 1× demand, and under kube-scheduler on 8 nodes with 2× demand": {"gang 8 1", "per-pod 8 2"},
+		"under per-pod on 12 nodes":            {"per-pod 12 1", "per-pod 12 2"},
+		"under gang on 8 to 16 nodes with 2× demand": {"gang 8 2", "gang 12 2", "gang 16 2"},
+		"under gang on 8 nodes with 1× demand, and under per-pod on 8 nodes with 2× demand": {"gang 8 1", "per-pod 8 2"},
 		"in the 3 cells marked !": {"gang 8 2", "gang 12 2", "gang 20 2"},
 	} {
 		r := reviewOf(madeUpSweep(axes, oneHour))
 		setups := setupsWith(r, values...)
-		r.flagCells(func() { r.Where(candidatesOf(setups), nil) })
+		r.flagCells(noteOn(r, candidatesOf(setups)))
 		if got := r.Where(candidatesOf(setups), nil); got != want {
 			t.Errorf("%v are named %q, want %q", values, got, want)
 		}
@@ -124,10 +126,20 @@ func TestRacksByHostsAreCounted(t *testing.T) {
 	}
 }
 
+// noteOn words a note on some cells, and one that names no cell.
+func noteOn(r *Review, cells []*ranking.Candidate) func() notice.List {
+	return func() notice.List {
+		return notice.List{notice.Doubt(notice.EngineVerdict, "%s", r.Where(cells, nil)), notice.Doubt(notice.Chance, "chance")}
+	}
+}
+
 func TestACaveatCountsNoMarksThatTheGridMayLack(t *testing.T) {
 	r := reviewOf(madeUpSweep([]Axis{axisOn("a", countTo(4)...), axisOn("b", countTo(4)...), axisOn("c", countTo(4)...)}, oneHour))
 	diagonal := candidatesOf(setupsWith(r, "1 1 1", "2 2 2", "3 3 3"))
-	r.flagCells(func() { r.Where(diagonal, nil) })
+	r.flagCells(noteOn(r, diagonal))
+	if len(r.flaggedBy) != 1 || !r.flaggedBy.Has(notice.EngineVerdict) {
+		t.Errorf("the marks belong to %v, want the note on the cells", r.flaggedBy)
+	}
 	if got, want := r.Where(diagonal, nil), "in 3 of the 64 cells (marked !)"; got != want {
 		t.Errorf("the cells are named %q, want %q", got, want)
 	}

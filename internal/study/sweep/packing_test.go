@@ -55,8 +55,8 @@ func TestAPackedRowAndItsPlainOneShareNoPolicy(t *testing.T) {
 	r := s.Review(s.AllCells())
 	both := []*Setup{r.Packed[0], setupsWith(r, "gang")[0]}
 
-	if shared, plain := r.Shared(both), r.Apart(both[1], both); shared != "" || plain != "under Kueue" {
-		t.Errorf("they share %q, and the plain row is %q; want nothing, and under Kueue", shared, plain)
+	if shared, plain := r.Shared(both), r.Apart(both[1], both); shared != "" || plain != "under gang" {
+		t.Errorf("they share %q, and the plain row is %q; want nothing, and under gang", shared, plain)
 	}
 }
 

@@ -240,7 +240,7 @@ func TestAChoiceOfPoliciesNamesTheSettingWithWhichItWasMade(t *testing.T) {
 	axes := []Axis{axisOn("policy", "gang", "per-pod"), axisOn("a", "1", "2")}
 	s := madeUpSweep(axes, func(v map[string]string) float64 { return hoursIf((v["policy"] == "gang") == (v["a"] == "1")) })
 	s.Today = &Today{At: []int{-1, 0}}
-	wantInBrief(t, verdictsOf(s)[0].Sentence, "With a 1, use Kueue.")
+	wantInBrief(t, verdictsOf(s)[0].Sentence, "With a 1, use gang.")
 }
 
 func TestRacksAndHostsAreOrderedByTheirGPUs(t *testing.T) {

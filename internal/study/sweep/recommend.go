@@ -104,7 +104,16 @@ func (s *Sweep) RecommendedLike(p *Setup) *ranking.Candidate {
 	if found == nil {
 		return nil
 	}
-	return &ranking.Candidate{Name: ranking.RecommendedRow, Runs: found.Runs, Origin: p.Origin}
+	return s.asRecommended(&ranking.Candidate{Runs: found.Runs, Origin: p.Origin})
+}
+
+// asRecommended gives a candidate the label of the recommended changes.
+func (s *Sweep) asRecommended(c *ranking.Candidate) *ranking.Candidate {
+	c.Name, c.IsRecommendedRow = ranking.RecommendedRow, true
+	if r := s.RecommendationOfFirstStep(); r.HasChanges() {
+		c.NameByChanges(r.Policy, r.Changes)
+	}
+	return c
 }
 
 // RecommendationOfFirstStep returns the changes that are recommended for the scheduler of the first step, or nil.

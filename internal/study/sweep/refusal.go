@@ -55,7 +55,9 @@ func (r briefing) addRefusal(b *answer.Brief) {
 		remedy = []string{refusal.Remedy + "."}
 	}
 	if !r.isRefused() {
-		b.Also = slices.Insert(b.Also, 0, answer.Statement{Sentences: answer.Remedy.Of(remedy...)})
+		// The remedy follows its reason, which is in the headline unless another answer leads.
+		reason := slices.IndexFunc(b.Also, func(s answer.Statement) bool { return slices.Equal(s.Sentences, r.refusalWords().Sentences) })
+		b.Also = slices.Insert(b.Also, reason+1, answer.Statement{Sentences: answer.Remedy.Of(remedy...)})
 		return
 	}
 

@@ -39,6 +39,8 @@ type Setup struct {
 
 	// Estimate is the real wait to expect, as gangplan size would judge it. It may be nil.
 	Estimate *size.Estimate
+
+	rowLabel string // of a step or of the recommended changes; "" for a policy that was asked for
 }
 
 // markFaults gives some setups their Fault, against all others of the review. A job for which no node is bought is no fault of a size.

@@ -69,7 +69,7 @@ func commonRows(lines []stepLine) []string {
 func (sp *Space) setupsOfSteps() (setups []*Setup) {
 	for _, l := range sp.steps {
 		rows := slices.Insert(l.Rows(), 1, sp.grid.RecommendedLike(l.first))
-		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && sp.grid.IsToday(l.first.Cells[0]) {
+		if rows[1] == nil && l.Recommended.IsRecommendedRow && sp.grid.IsToday(l.first.Cells[0]) {
 			rows[1] = l.Recommended
 		}
 
@@ -103,12 +103,16 @@ func (sp *Space) setupsOfChanges() (setups []*Setup) {
 // setupOfRow gives some runs a position among the policies, and otherwise the setting of a point.
 func (sp *Space) setupOfRow(row *ranking.Candidate, position int, setting *Setup) *Setup {
 	axis, like := sp.Policy().Index, setting.Cells[0]
-	s := &Setup{Candidate: *row}
+	s := &Setup{Candidate: *row, rowLabel: row.Name}
+	value := row.Name
+	if row.IsRecommendedRow {
+		value = ranking.RecommendedRow
+	}
 	for _, run := range row.Runs {
 		c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir,
 			Nodes: like.Nodes, ExcessQuota: like.ExcessQuota}
 		c.At[axis] = position
-		c.Values[axis] = row.Name
+		c.Values[axis] = value
 		s.Cells = append(s.Cells, c)
 	}
 	return s
@@ -119,7 +123,7 @@ func (sp *Space) IsRecommended(s *Setup) bool {
 	switch {
 	case !sp.advises() || !sp.recommendation().HasChanges():
 		return false
-	case sp.grid.RecommendedRuns != nil || sp.steps == nil:
+	case sp.grid.RecommendedRuns != nil || sp.steps == nil || sp.baseSteps().Recommended.IsRecommendedRow:
 		return sp.Policy().value(s) == ranking.RecommendedRow
 	}
 	return sp.Policy().value(s) == sp.baseSteps().Recommended.Name

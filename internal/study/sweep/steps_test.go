@@ -280,7 +280,7 @@ func TestASweepOfSizesNamesABurst(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Buy no nodes for one burst of user a: its 30 jobs had 100% of the waiting")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Buy no nodes for one burst of user a: the burst's 30 jobs had 100% of the waiting")
 }
 
 // Queue a can borrow the node of b just before b needs it.

@@ -34,5 +34,5 @@ func (g *pointGrid) inertAxes() (axes []int) {
 }
 
 func inertSentence(axes string) string {
-	return "No run depends on " + axes + ", so the sweep cannot tell which value is better."
+	return "Varying " + axes + " changed no result, so the sweep cannot tell which value is better."
 }

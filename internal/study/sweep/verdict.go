@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/audit"
 )
@@ -59,6 +58,9 @@ type ValueResult struct {
 func (r *Review) recommends(s *Setup) bool {
 	if advised := r.advisedSetup(); advised != nil { // any size stands under Also
 		return s == advised
+	}
+	if slices.ContainsFunc(r.rankings, ranking.HasDifferentJobs) && !r.sizeLeads() { // no value of that axis wins, and so no cell
+		return false
 	}
 	if len(r.Dimensions) == 1 && r.choices != nil {
 		return slices.Contains(r.choices[0].advised, s)
@@ -192,7 +194,7 @@ func (r judging) judge(axes []*Dimension) []Verdict {
 			"to try it, give --policy kueue"))
 	case d.isTimeout() && !r.knowsStartUp():
 		v.isOpen = true
-		v.state(answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
+		v.state(answer.NewStatement(nil, "gangplan can recommend no timeout, because the right one depends on how long your pods take to start",
 			"state their start-up time, as in --set timing.start.median=30s --set timing.start.p99=3m"))
 	case !slices.ContainsFunc(line, func(s *Setup) bool { return !s.wasStopped() }):
 		v.isOpen = true
@@ -296,10 +298,8 @@ func (r judging) under(s *Setup) string {
 	switch policy := r.Policy(); {
 	case policy == nil, r.advises() && r.steps == nil:
 		return ""
-	case r.steps != nil && s.Step() == metrics.TopologyStep:
-		return "with topology, "
-	case r.steps != nil && !policy.IsToday(s):
-		return fmt.Sprintf("in the rows %q, ", policy.Label(s))
+	case s.StepChanges != nil:
+		return "with " + policy.Label(s) + ", "
 	default:
 		return "under " + policy.Label(s) + ", "
 	}

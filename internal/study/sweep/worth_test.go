@@ -118,7 +118,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := f.Axes[0].Sentence, "Keep the scheduler's settings, as no tried change clearly pays."; got != want {
+	if got, want := f.Axes[0].Sentence, "Keep the scheduler's settings, because no change that gangplan tried clearly helps."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
