@@ -42,7 +42,7 @@ func briefOf(t *testing.T, line string) (brief, headline string) {
 	switch {
 	case tooWide:
 		t.Errorf("%s does not fit a screen:\n%s", line, brief)
-	case first < 0 || first > 3:
+	case first < 0 || first > 1+slices.Index(lines, ""): // only the opening may precede it
 		t.Errorf("%s does not begin with its answer:\n%s", line, brief)
 	case jargon.MatchString(brief):
 		t.Errorf("%s has jargon:\n%s", line, brief)
@@ -134,13 +134,13 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"compare locked/gang locked/per-pod", []string{"Use Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"With 0.5 times the load", "overloaded with today's load"}},
-		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},
+		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"can recommend no timeout"}},
 		{"sweep -f calm.yaml --vary policy=per-pod --vary waitForPodsReady.timeout=5m,10m --out ignored --plots=false", []string{"The timeout changes nothing"}},
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
 		{"advise " + month + " --runs 20", []string{"--quotas llm=48", "stopped at its limit of 20 runs"}},
-		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
+		{"advise docs/guides/month.csv --nodes 400x8", []string{"gives no advice", "does not look like the cluster's real load"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"This log cannot tell"}},
 		{"size --infer=false " + month + target, []string{"is sure to meet the target", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
@@ -226,20 +226,20 @@ func TestWhatPeopleType(t *testing.T) {
 		want string
 	}{
 		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "between kube-scheduler and Kueue makes no"},
-		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue."},
-		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue."},
+		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue on"},
+		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue on"},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
 		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait under 30s"},
 		{"advise jobs.csv", exitUsage, "expected --nodes"},
 		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
-		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitOK, "jobs.csv: 2 jobs"},
+		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitOK, "Replayed jobs.csv on 16 GPUs: 2 jobs"},
 		{"sweep jobs.csv", exitUsage, "expected --vary"},
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
 		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",
-			exitOK, "between backfill and kube-scheduler makes no"},
+			exitOK, "between backfill and per-pod makes no"},
 		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
-		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
+		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "Varying strategy changed no result"},
 	} {
 		out, errOut := gangplan(t, c.code, strings.Fields(c.line)...)
 		if !strings.Contains(out+errOut, c.want) {

@@ -349,7 +349,7 @@ var betweenWords = regexp.MustCompile(`[^a-z0-9]+`)
 // statedOtherwise has the words with which a headline or a labelled line takes the place of a finding.
 var statedOtherwise = map[notice.Code]string{
 	notice.PoorMatch:        "poor; ",
-	notice.Overloaded:       "as the cluster is overloaded",
+	notice.Overloaded:       "cluster is overloaded",
 	notice.UnexplainedWaits: "% unexplained",
 	"unknown-limits":        "nobody has stated their limits",
 	notice.QueuesPooled:     "nobody has stated their limits",

@@ -49,7 +49,7 @@ func TestANewClusterTakesTwoCommands(t *testing.T) {
 	const line = "sweep -f scenario.yaml --policy gang --vary nodes=1,2 --plots=false --out s -o brief "
 	for flags, hasSeeds := range map[string]bool{"": true, "--seed 4": false, "--vary seed=1,2": false} {
 		brief, _ := gangplan(t, exitOK, strings.Fields(line+flags)...)
-		isOfWeeks := regexp.MustCompile(`(?s)^Made-up jobs \(mix llm\) that ask for 4 GPUs.*over\s+\d\dd`).MatchString(brief)
+		isOfWeeks := regexp.MustCompile(`(?s)^Made-up jobs \(mix llm\) that ask for 4 GPUs.*over\s+\d\d\s+days`).MatchString(brief)
 		if !isOfWeeks || strings.Contains(brief, "3 seeds") != hasSeeds {
 			t.Errorf("%s:\n%s", flags, brief)
 		}

@@ -82,7 +82,7 @@ func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
 	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang,backfill", "--seed", "2", "--out", "b")
 	for line, want := range map[string]string{
 		"compare a b": "differ only in their seeds",
-		"sweep -f s.yaml --set workload.trace.window.from=30m --vary workload.start=empty,warm --plots=false --out start": "with start empty and",
+		"sweep -f s.yaml --set workload.trace.window.from=30m --vary workload.start=empty,warm --plots=false --out start": "with start=empty and",
 		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3 --plots=false --out some": "No ranking includes cluster=1",
 		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2 --plots=false --out sweep":  "users who react",
 	} {

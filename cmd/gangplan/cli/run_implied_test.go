@@ -27,7 +27,7 @@ func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
 		t.Error("a page changes the JSON")
 	}
 	for _, page := range []string{"seen.html", "piped.html"} {
-		if !strings.Contains(html.UnescapeString(textOf(t, page)), "+ topology") {
+		if !strings.Contains(html.UnescapeString(textOf(t, page)), "and topology") {
 			t.Errorf("%s lacks the steps", page)
 		}
 	}

@@ -19,7 +19,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	if len(commands) != 2 {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
-	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡?(?: \*)? +(\S+)`)
+	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|packing|Kueue(?: with \w+)?|backfill)‡?(?: \*)? +(\d\S*)`)
 	turningPoints := []string{"placement helps if they carry about 1/8", "does not clearly help even if they carry only 1/16"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
@@ -50,11 +50,11 @@ func compareWithREADME(t *testing.T, brief string) {
 	t.Helper()
 	readme := textOf(t, "../../../README.md")
 	for step, name := range map[string]string{
-		"kube-scheduler": "kube-scheduler",
-		"Kueue alone":    "Kueue",
-		"+ packing":      "kube-scheduler, packing pods",
-		"+ Kueue":        "Kueue, packing pods",
-		"+ topology":     "Kueue with topology",
+		"kube-scheduler":      "kube-scheduler",
+		"Kueue":               "Kueue",
+		"packing":             "kube-scheduler, packing pods",
+		"Kueue with packing":  "Kueue, packing pods",
+		"Kueue with topology": "Kueue with topology",
 	} {
 		row := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(step) + `‡?(?: \*)? +(\d.*)`).FindStringSubmatch(brief)
 		if row == nil {

@@ -101,7 +101,7 @@ func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
 	}
 
 	for _, flags := range []string{"--steps=false", "--set steps=false", "--set scale.load=2"} {
-		if brief := oneLineBrief(t, line+" "+flags); strings.Contains(brief, "+ packing") {
+		if brief := oneLineBrief(t, line+" "+flags); strings.Contains(brief, " packing pods go to") {
 			t.Errorf("%s has steps: %s", flags, brief)
 		}
 	}
@@ -439,7 +439,7 @@ func TestAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
 	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@5s+1h"
 	for flags, want := range map[string]bool{" -o brief": false, " -o brief --replays 1": true} {
 		out, _ := gangplan(t, exitOK, strings.Fields(line+flags)...)
-		if got := strings.Contains(out, "Both sides are one replay"); got != want {
+		if got := strings.Contains(out, "Each row comes from one replay"); got != want {
 			t.Errorf("%s: one replay = %v, want %v", flags, got, want)
 		}
 	}

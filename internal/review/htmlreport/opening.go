@@ -62,7 +62,7 @@ func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) {
 
 // openRuns is open for one ranking of some stored runs.
 func (p *Page) openRuns(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run) error {
-	p.showTimeline(ranking.TableRows(f))
+	p.showTimeline(ranking.RowsAsAsked(f))
 	charts, err := chartsOfRuns(f, a, runs)
 	if err != nil {
 		return err

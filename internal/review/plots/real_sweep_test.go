@@ -98,7 +98,7 @@ func meanOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
 
 // The values of the study's axes, by what a chart calls them.
 var (
-	policyNamed  = map[string]string{kueue: "gang", kubeScheduler: "per-pod"}
+	policyNamed  = map[string]string{"gang": "gang", "per-pod": "per-pod"} // without the packed rows
 	clusterNamed = map[string]string{"4": "1", "8": "2", "16": "4"}
 )
 
@@ -141,7 +141,7 @@ func TestRealHeat(t *testing.T) {
 	for _, p := range c.Panels[:2] { // any further one has packing
 		for r, row := range p.Heat.Values {
 			for k, got := range row {
-				want := meanOf(in.Sweep, "jobs.finished", map[string]string{"cluster": clusterNamed[columns[k]], "timeout": rows[r], "policy": policyNamed[p.Title]})
+				want := meanOf(in.Sweep, "jobs.finished", map[string]string{"cluster": clusterNamed[columns[k]], "timeout": rows[r], "policy": p.Title})
 				if got != want || p.Heat.Texts[r][k] != text.Trimmed(want, 1) {
 					t.Errorf("%s: %v (%s) at %s, %s, expected %v", p.Title, got, p.Heat.Texts[r][k], rows[r], columns[k], want)
 				}
@@ -177,7 +177,7 @@ func TestRealCells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "Kueue, seed 1; Kueue, seed 2; kube-scheduler, seed 1; kube-scheduler, seed 2")
+	wantText(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "gang, seed 1; gang, seed 2; per-pod, seed 1; per-pod, seed 2")
 	c = drawn(t, "ledger", in, Options{Where: append(where[:2:2], "seed=3", "policy=gang")})
 	wantText(t, "the only one", strings.Join(c.Panels[0].Bars.Categories, ", "), kueue)
 	_, err = try("requeues", in, Options{})

@@ -52,7 +52,7 @@ func (sp *Space) Apart(s *Setup, others []*Setup) string {
 		return "today"
 	}
 	if s == sp.Baseline { // its other values are those of some cell
-		return "today under " + sp.gridLabel(sp.Policy(), s)
+		return "today under " + sp.gridLabel(sp.Policy(), sp.Base)
 	}
 
 	differing := lists.Filter(sp.Dimensions, func(d *Dimension) bool { return sp.tellsApart(d, s, others) })
