@@ -218,7 +218,7 @@ async function checkDownload(page, name) {
   const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
   const [decision, gain, ...further] = await page.locator('h1, .outcome').allTextContents();
   assert.ok(title.startsWith([decision, gain].join(' ').trim()), title); // a caveat may take the place of the further figures
-  for (const premise of further.filter(sentence => sentence.startsWith('This holds if'))) assert.ok(title.includes(premise), title);
+  for (const premise of further.filter(sentence => sentence.startsWith('This assumes that'))) assert.ok(title.includes(premise), title);
   assert.doesNotMatch(text, /--\w/);
   assert.deepEqual(await clashesIn(chart), []);
   await chart.close();

@@ -40,6 +40,7 @@ func storyOfSeven(ctx context.Context, s *scenario.Scenario, source []byte) (*an
 			"Kueue starts "+boundPods(&outcomes[1], "plain")+", because the busy host uses up quota that the job needs.",
 			"With spare quota, Kueue would start "+withSpareQuota+" too, as in the tutorial."))
 	b.Legend = answer.Plain("Affinity keeps the pods in one block, and spread divides them among the racks.")
+	b.Legend = append(b.Legend, answer.Definition("", "held", "the idle GPU-hours of jobs that had started only some pods"))
 	b.Legend = append(b.Legend, answer.Details("This table leaves out the fourth job, so the whole run has a few more held GPU-hours.")...)
 	b.More = "-o table shows each event, and --report page.html draws the timeline."
 	return &answer.Answer{Brief: b}, nil

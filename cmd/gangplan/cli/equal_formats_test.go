@@ -139,7 +139,7 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 
 // markedHeadline joins the first lines of a screen that begin with >.
 // repeatedFacts matches all that a brief may leave out of its headline, since its table or its line Inferred has it.
-var repeatedFacts = regexp.MustCompile(` ?(The GPUs (are then|are|were) \d+% busy|This holds if your quotas are [^.]*)\.|, and your quotas are [^.]*`)
+var repeatedFacts = regexp.MustCompile(` ?(The GPUs (are then|are|were) \d+% busy|This assumes that your quotas are [^.]*)\.|, and your quotas are [^.]*`)
 
 func withoutRepeats(headline string) string { return repeatedFacts.ReplaceAllString(headline, "") }
 

@@ -178,7 +178,7 @@ func TestQuotasBesideALog(t *testing.T) {
 	inRecordedLogs(t)
 	const log = "advise --trace queues.csv.gz --nodes 9x8 --policy backfill"
 	a := answerOf[advise.Answer](t, log)
-	wantHeadline(t, a.Sentences, "This holds if the queues share one pool", "3 queues (blue, green, red)", "--quotas")
+	wantHeadline(t, a.Sentences, "This assumes that the queues share one pool", "3 queues (blue, green, red)", "--quotas")
 	a = answerOf[advise.Answer](t, log+" --quotas none")
 	wantHeadline(t, a.Sentences[:1], "Keep the scheduler")
 

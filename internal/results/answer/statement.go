@@ -24,7 +24,7 @@ func NewStatement(premises []string, decision string, figures ...string) Stateme
 	return Statement{Sentences: sentences, Premises: premises}
 }
 
-const premiseOpening = "This holds if "
+const premiseOpening = "This assumes that "
 
 // InOrder returns the answer under its what-if, its figures, and last one sentence with all premises.
 func (s Statement) InOrder() []Sentence {

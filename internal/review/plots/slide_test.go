@@ -36,7 +36,7 @@ func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
 
 	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
 	wantText(t, "title", page.Title, "Buy 4 nodes.")
-	if !strings.HasSuffix(page.Subtitle, "This holds if the quotas grow.") || strings.Contains(page.Subtitle, "The delay") {
+	if !strings.HasSuffix(page.Subtitle, "This assumes that the quotas grow.") || strings.Contains(page.Subtitle, "The delay") {
 		t.Errorf("subtitle = %q, want the premise, and not the third sentence", page.Subtitle)
 	}
 	if !strings.HasPrefix(page.Caption, "The first of 5 replays is drawn. jobs.csv") {

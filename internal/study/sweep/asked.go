@@ -109,7 +109,7 @@ func (sp *Space) firstReplayLegend() []string {
 		return nil
 	}
 	headings := lists.Map(lacking, func(metric *metrics.Metric) string { return sp.MeasureOf(metric).Heading })
-	return []string{"The first replay alone gives the " + text.List(headings) + "."}
+	return []string{"These figures come from the first replay alone: " + text.List(headings) + "."}
 }
 
 // askedSentences give the asked metric along the first axis that the user has varied, and the values of the other axes. They are

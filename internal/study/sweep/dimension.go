@@ -181,7 +181,7 @@ func (d *Dimension) nameEvent(events []file.Event) {
 	for i, e := range events {
 		if slices.Equal(d.Paths, []string{fmt.Sprintf("events[%d].at", i)}) {
 			d.event = cmp.Or(map[string]string{"reserve": "the reservation", "maintenance": "the maintenance"}[e.Do], "the event")
-			d.Title = "start of " + d.event
+			d.Title = "start time"
 		}
 	}
 }

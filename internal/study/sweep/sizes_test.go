@@ -53,7 +53,7 @@ matrix: {%s}`, log, gang, axis))
 }
 
 func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
-	const want = "This holds if your jobs use the network as guessed."
+	const want = "This assumes that your jobs use the network as guessed."
 	_, worth, _ := strings.Cut(sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"), "8 more nodes would.")
 	if !strings.Contains(worth, want) {
 		t.Errorf("after the worth comes %q, want its premise", worth)
