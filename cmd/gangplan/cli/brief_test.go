@@ -28,7 +28,7 @@ var (
 	headlineLines = regexp.MustCompile(`(?m)^> .*\n`)
 	statedLines   = regexp.MustCompile(`(?m)^(> |! |(Also|Gate|Cost|Inferred|Match|Waiting): )(.*\n(?:  .*\n)*)`)
 	jargon        = regexp.MustCompile(`(?i)held-out|naive|\braw\b|badput|digest|bisection|_seconds`)
-	nextLines     = regexp.MustCompile(`(?s)\nNext:  (?:[^\n]*:\n +)?gangplan (.*?)\nMore:`)
+	nextLines     = regexp.MustCompile(`(?s)\nNext:  .*?:\n +gangplan (.*?)\nMore:`)
 )
 
 // briefOf runs a command line with -o brief, and requires what holds for every ordinary result. It

@@ -34,7 +34,7 @@ func (d *namedDemo) printCloud(ctx context.Context, w io.Writer) error {
 	}
 	header := []string{"nodes come", "job ends", "GPU-hours", "bill, " + currency}
 	for _, part := range metrics.BillParts {
-		header = append(header, strings.TrimSuffix(part.Nodes, " nodes"))
+		header = append(header, part.Heading)
 	}
 	row := func(label string, vs metrics.Values) []string {
 		end, _ := vs.Get("makespan_seconds")

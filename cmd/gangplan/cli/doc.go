@@ -10,7 +10,7 @@
 //
 //   - All commands: args.go checks the arguments, help.go groups the flags of a help text, helptext.go wraps it, limits.go has the flags
 //     that bound an input, and progress.go shows the status line. answer.go prints an answer, and spells its next
-//     command.
+//     command, to which nextstep.go adds the purpose.
 //   - The input: input.go has the flags, and input_load.go is the one path from them to a scenario. input_dump.go
 //     imports a dump first, input_nodes.go reads --nodes, input_manifests.go reads --manifests, and input_site.go names the command that supplies a missing
 //     fact. today.go serves the commands that start from today's scheduler.
@@ -24,7 +24,7 @@
 //     sweep_plan.go divides it among machines.
 //   - Decisions: backtest.go, advise.go, size.go and plan.go each call the study of that name. plan_dump.go adds what
 //     only a dump shows, and period.go has the flags for growth.
-//   - Stored results: stored.go opens them for compare.go, diff.go, explain.go, plot.go and report.go.
+//   - Stored results: stored.go opens them for compare.go, diff.go, explain.go, plot.go, plot_markdown.go and report.go.
 //     report_answers.go makes the page of a stored plan.
 //   - The gate: check.go judges a policy on a corpus, and check_manifests.go two versions of manifests.
 //     check_corpus.go judges those on each log of a corpus.

@@ -63,11 +63,11 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
 	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": true, "compare b a": false} {
 		headline := headlineFor(t, line)
-		if strings.HasPrefix(line, "compare ") { // a brief leaves it at the word "poor"
+		if strings.HasPrefix(line, "compare ") {
 			table, _ := gangplan(t, 0, strings.Fields(line+" -o table")...)
 			headline = headlineOf(table)
 		}
-		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "<dd>poor") || strings.Contains(headline, "may not hold for the cluster")
+		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "<dd>Poor") || strings.Contains(headline, "not hold for your cluster")
 		if doubtsReplay != want {
 			t.Errorf("%s: %s", line, headline)
 		}

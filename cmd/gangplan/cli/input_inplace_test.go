@@ -85,7 +85,7 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas none --policy kueue --steps --out runs"
-	if brief := oneLineBrief(t, line); !strings.Contains(brief, "overrule with --packing=false") {
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "If that is wrong, give --packing=false") {
 		t.Fatal(brief)
 	}
 

@@ -152,7 +152,7 @@ func TestAPlanNamesAShortLog(t *testing.T) {
 	}
 	write(t, "log.csv", log)
 	const command = "plan log.csv --nodes 10x8 --target "
-	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.Contains(strings.Join(p.Hazards, " "), "This rests on a log of only 10h.") {
+	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.Contains(strings.Join(p.Hazards, " "), "This plan rests on a log of only 10h.") {
 		t.Error(p.Decision)
 	}
 	if p := answerOf[plan.Plan](t, command+"p95<=6h"); p.Obstacle != size.TooShort {

@@ -327,7 +327,7 @@ func TestEveryCommandNamesTheSameToday(t *testing.T) {
 
 // nextOf returns the arguments of the command under Next, or nil.
 func nextOf(brief string) []string {
-	m := regexp.MustCompile(`(?s)Next:  (?:[^\n]*:\n +)?gangplan (.*?)\nMore:`).FindStringSubmatch(brief)
+	m := regexp.MustCompile(`(?s)Next:  .*?:\n +gangplan (.*?)\nMore:`).FindStringSubmatch(brief)
 	if m == nil {
 		return nil
 	}

@@ -34,7 +34,7 @@ type Report struct {
 
 // UpdateCommand returns the command that rewrites the baselines.
 func (g *Report) UpdateCommand() string {
-	return cmp.Or(g.Program, "gangplan") + " check " + g.Corpus + " --update"
+	return cmp.Or(g.Program, "gangplan") + " check " + text.ShellWord(g.Corpus) + " --update"
 }
 
 // Scenario is one scenario of the corpus. A Problem prevented the comparison and fails the gate.

@@ -20,14 +20,15 @@ const (
 type BillPart struct {
 	Hours, Cost string // the names of its metrics
 	Nodes       string // what is paid for, as in "booting nodes"
+	Heading     string // of its column, as in "booting"
 	use         rental.Use
 }
 
 // BillParts lists the parts of RentedHours and RentedCost. The rest is for nodes in use.
 var BillParts = []BillPart{
-	{"rented.booting_gpu_hours", "cost.rented.booting", "booting nodes", rental.Booting},
-	{"rented.idle_gpu_hours", "cost.rented.idle", "idle nodes", rental.Idle},
-	{"rented.partial_gang_gpu_hours", "cost.rented.partial_gang", "partial gangs", rental.PartialGang},
+	{"rented.booting_gpu_hours", "cost.rented.booting", "booting nodes", "booting", rental.Booting},
+	{"rented.idle_gpu_hours", "cost.rented.idle", "idle nodes", "idle", rental.Idle},
+	{"rented.partial_gang_gpu_hours", "cost.rented.partial_gang", "partial gangs", "partial gangs", rental.PartialGang},
 }
 
 var allUses = []rental.Use{rental.Booting, rental.Idle, rental.PartialGang, rental.InUse}

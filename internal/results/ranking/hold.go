@@ -59,9 +59,9 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	if !worst.RestsOnHold() {
 		return notice.List{notice.Warning(longHold, "%s, %s.", worst.openingOfRow(), fact)}
 	}
-	n := notice.Doubt(longHold, "%s, %s. That job blocks no other gang, and those delays assume that nobody clears such a job.", worst.openingOfRow(), fact)
+	n := notice.Doubt(longHold, "%s, %s. The delays of that row assume that nobody kills that job.", worst.openingOfRow(), fact)
 	if worst == implied {
-		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in for a lone gang: "+fact))
+		n = n.WithShort("%s", text.Sentence(fact+". The delays assume that nobody kills it"))
 	}
 	return notice.List{n}
 }

@@ -143,7 +143,7 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 		r := rowOf("gang", "", "", 30)
 		r.Verdicts = []metrics.Verdict{{Kind: neverFits, Jobs: []string{"huge"}}, {Kind: starvation, Jobs: []string{starving}}}
 		got := verdictNotes([]*Candidate{{Runs: []*metrics.Run{&r}}})[0].Brief()
-		if strings.Contains(got, "starves") != want {
+		if strings.Contains(got, "keeps waiting") != want {
 			t.Errorf("if %s starves: %s", starving, got)
 		}
 	}
@@ -270,7 +270,7 @@ func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {
 		recommend(today, gangs, "admit whole gangs", "gang-admission")
 		f := besideKubernetes(today, gangs)
 		notes := Notes(f).Only(longHold)
-		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), "job 113 holds") || notes[0].InHeadline() != isDecisive {
+		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), " 113 holds") || notes[0].InHeadline() != isDecisive {
 			t.Errorf("%v GPUs: the notes are %+v", gpus, notes)
 		}
 		if isPriced := strings.Contains(f.Sentences[0], "worth"); isPriced == isDecisive {

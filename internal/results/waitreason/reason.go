@@ -38,7 +38,7 @@ var Meanings = map[string]string{
 func (r Reason) Meaning() string {
 	switch {
 	case r.Name == "quota" && r.OfScheduler != "":
-		return "it would exceed that limit"
+		return "it would exceed a limit"
 	case r.LacksGPUs:
 		return "the GPUs are in use or booked"
 	case r.OfScheduler == "HoldUntil":

@@ -33,7 +33,7 @@ func (p *Page) placeNotes() {
 	}
 
 	assumed := p.section(answer.Assumed)
-	assumed.Items = told.Notes(p.notes.Ordinary()).Strings()
+	assumed.Items = lists.Map(told.Notes(p.notes.Ordinary()), func(n notice.Note) string { return n.Text }) // a remedy has flags
 	if assumed.Items == nil && assumed.Tables == nil {
 		assumed.Sentences = []string{"The results record no further assumption or warning."}
 	}

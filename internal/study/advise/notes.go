@@ -48,7 +48,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 		}
 	}
 	if a.withholdsPatches {
-		notes.Add(notice.Doubt(noPatches, "No patch is written for guessed network traffic.").
+		notes.Add(notice.Doubt(noPatches, "gangplan wrote no patch, because the gain rests on guessed network traffic.").
 			WithRemedy("; ", "--forbid topology,locality gives the best changes without it, and --require %s writes these", a.topologyChange()))
 	}
 	if a.harmsOnTheWay() {
@@ -106,7 +106,7 @@ func (a *Answer) lossNote() notice.Note {
 func (a *Answer) remainingNotes() notice.List {
 	notes := a.lastStep().notes().Without(notice.ExcessQuotas)
 
-	const leftOut = "can never finish, and delays leave them out."
+	const leftOut = "can never finish, and the delays leave them out."
 	var undone notice.Note
 	switch hours := gpuHours(a.After.Undone); {
 	case a.After.Deadlock:
@@ -117,7 +117,7 @@ func (a *Answer) remainingNotes() notice.List {
 		undone = notice.Doubt(notice.Deadlocks, "%s deadlocks: jobs of %s "+leftOut, setup, hours).
 			WithRemedy(". ", "Compare other schedulers with run --policy all")
 	case a.After.Undone > 0:
-		undone = notice.Doubt(notice.UndoneWork, "Jobs of %s "+leftOut, hours).WithRemedy("; ", "run says why")
+		undone = notice.Doubt(notice.UndoneWork, "Jobs of %s "+leftOut, hours).WithRemedy(". ", "The command run says why")
 		undone.Short = strings.Join(notes.Only(notice.UndoneWork).Sentences(), " ")
 	default:
 		return notes
