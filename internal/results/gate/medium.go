@@ -17,6 +17,7 @@ type medium interface {
 	heading(title string)
 	paragraph(sentences string)
 	list(title string, items []string)
+	changes(title string, changes []FieldChange, o Options)
 	details(title string, items []string) // a list that few readers need
 	table(g *tableprint.Grid)
 	legend(terms []term) // explains the table above it
@@ -55,6 +56,22 @@ func (t terminal) list(title string, items []string) {
 	}
 	for _, item := range items {
 		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, t.width())...))
+	}
+}
+
+// changes breaks a long line before the values, so that the old value stays beside the new one.
+func (t terminal) changes(title string, changes []FieldChange, o Options) {
+	const first, later = "  ", "    "
+	if len(changes) > 0 {
+		t.out.Printf("\n%s:\n", title)
+	}
+	for i, whole := range described(changes, o) {
+		lines := tableprint.Hang(first, later, whole, t.width())
+		if len(lines) > 1 && i < o.limit(len(changes)) {
+			field, values := changes[i].inWords(o.Verbose)
+			lines = append(tableprint.Hang(first, later, field+":", t.width()), tableprint.Hang(later, later, values, t.width())...)
+		}
+		t.out.Lines(tableprint.Plain.Lines(lines...))
 	}
 }
 
@@ -113,6 +130,10 @@ func (c comment) list(title string, items []string) {
 	if len(items) > 0 {
 		c.out.Printf("\n**%s**\n\n%s", title, bullets(items))
 	}
+}
+
+func (c comment) changes(title string, changes []FieldChange, o Options) {
+	c.list(title, described(changes, o))
 }
 
 func (c comment) details(title string, items []string) {

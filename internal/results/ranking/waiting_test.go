@@ -59,7 +59,7 @@ func TestSuspendedGangsAreNoSlowScheduler(t *testing.T) {
 	r := c.Runs[0]
 	r.Metrics = r.Metrics.With(metrics.Values{{Name: "evictions.notice", Number: 40}})
 	r.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: "waiting.latency_seconds", Number: 1e6}}}
-	if got := c.MainWaitCauses()[0].Label; !strings.Contains(got, "the operator has suspended them") {
+	if got := c.MainWaitCauses()[0].Label; !strings.Contains(got, "an admin has suspended the jobs") {
 		t.Error(got)
 	}
 }

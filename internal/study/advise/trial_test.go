@@ -76,10 +76,10 @@ func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
 		want          Result
 		note          string
 	}{
-		{"equal delays", perPod(3), trialOf(1, 1, 0, 0), Wins, "Without the changes, gangs block each other 3 times."},
-		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without the changes, gangs block each other 3 times."},
+		{"equal delays", perPod(3), trialOf(1, 1, 0, 0), Wins, "Without the changes, partly started jobs block each other 3 times."},
+		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without the changes, partly started jobs block each other 3 times."},
 		{"no gangs block", perPod(0), trialOf(1, 1, 0, 0), Same, ""},
-		{"another change ends it by chance", perPod(1), perPod(0), Same, "Without the changes, gangs block each other once."},
+		{"another change ends it by chance", perPod(1), perPod(0), Same, "Without the changes, partly started jobs block each other once."},
 		{"it remains", perPod(3), perPod(1), Same, "In the recommended setup, partly started jobs block each other once, and an admin has to step in."},
 	} {
 		a := Answer{steps: []*trial{c.before, c.after}}

@@ -114,7 +114,7 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 func TestASweepNamesTheGangsThatNeedAnOperator(t *testing.T) {
 	const gangs = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 1h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 100h}]}}`
-	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "gangs block each other once") {
+	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "jobs block each other once") {
 		t.Error(brief)
 	}
 }
