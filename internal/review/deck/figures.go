@@ -65,7 +65,7 @@ func effectFigures(e *ranking.Effect) []figure.Tile {
 	}
 
 	wait := e.After.WaitTitle()
-	before, against := tile(wait+" today", e.Before.WaitText(), "of all jobs, simulated"), "against "+e.Before.DelayText()+" today"
+	before, against := tile(wait+" "+e.Before.Name, e.Before.WaitText(), "of all jobs, simulated"), "against "+e.Before.DelayText()+" "+e.Before.Name
 	if e.After.ExpectedWait != nil {
 		before.Note = "of all jobs"
 	}

@@ -132,6 +132,8 @@ func (r Result) gainsChart() *plots.Chart {
 		}
 	} else if r.Effect != nil && r.Effect.InsteadOf != "" {
 		before = "with " + r.Effect.InsteadOf
+	} else if r.Effect != nil {
+		before = r.Effect.Before.Name
 	}
 
 	panel := func(title string, of func(answer.TeamFigures) *float64) figure.Panel {

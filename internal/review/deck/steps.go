@@ -266,6 +266,9 @@ func (r Result) scheduleSteps(ruling answer.Ruling) *Slide {
 	if len(table.Groups) == 2 && table.Groups[0].Chance != "" {
 		first = append(first, "Choose one column. Its percentage is the chance that a month meets the target.")
 	}
+	if r.Log != nil {
+		first = append(first, "The sizes assume that the new jobs come at other times than today's peaks. If they come at the same peaks, a month can miss the target.")
+	}
 	s.Words = plots.JoinSentences(append(first, r.quotaAction(), r.onWhatIf())...)
 	s.Foot = plots.JoinSentences(r.onPrice(), "The schedule ends with "+monthOf(months[len(months)-1])+".", r.subject())
 	return s
