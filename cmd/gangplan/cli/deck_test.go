@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/deck"
@@ -158,6 +159,10 @@ func TestTheChangesOfASweepRepeatItsRecommendedCell(t *testing.T) {
 		if want := s.RecommendedRuns[i].Runs[0]; got.Digest != want.Digest || got.Digest == cell.Digest {
 			t.Errorf("%v after %s has the digest %s, want %s", cell.Values, changes, got.Digest, want.Digest)
 		}
+	}
+	larger := answerOf[answered](t, "run -f sizes/cells/"+s.Cells[1].ID+" --steps=false --changes "+changes).Answer
+	if slices.ContainsFunc(larger.Rows, func(row answer.Row) bool { return strings.Contains(row.Name, answer.BaseLabel(false)) }) {
+		t.Errorf("rows = %+v, of which one calls a larger cluster today's", larger.Rows)
 	}
 	expectCommand(t, "run -f sizes/cells/"+s.Cells[0].ID+" --changes packign", exitUsage, "packing")
 }

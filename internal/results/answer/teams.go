@@ -22,6 +22,7 @@ type Teams struct {
 	Lacking int          // the smaller teams that a stored result has only measured together
 
 	IsOfWhatIf bool
+	Before     string // names the side without the change; "" is today
 	// Caption says which rows of a sweep the table compares. It may be "".
 	Caption string
 
@@ -126,7 +127,8 @@ func (t *Teams) tally() string {
 
 // Grid writes the table as text.
 func (t *Teams) Grid() tableprint.Grid {
-	g := tableprint.Grid{Words: 1, Header: []string{"team", "jobs", "p95 wait today", "p95 wait what-if", "job delay today", "job delay what-if", "outcome"}}
+	before := cmp.Or(t.Before, BaseLabel(false))
+	g := tableprint.Grid{Words: 1, Header: []string{"team", "jobs", "p95 wait " + before, "p95 wait what-if", "job delay " + before, "job delay what-if", "outcome"}}
 	for _, c := range t.Changes {
 		jobs := tableprint.None
 		if c.Jobs > 0 {

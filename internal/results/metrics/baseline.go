@@ -17,6 +17,9 @@ type Baseline struct {
 	Runs          []*Run `json:"runs"`             // one for each seed
 	Demand        Demand `json:"demand,omitempty"` // of the first, which has no tables
 
+	// IsOfStoredRun says that the Runs repeat a stored run, which need not be today's cluster.
+	IsOfStoredRun bool `json:"of_stored_run,omitempty"`
+
 	DemandByModel []ModelDemand `json:"demand_by_gpu_model,omitempty"`
 
 	// Outage has both sides in the period of the what-if's outage. It is nil without one, and in a sweep.
