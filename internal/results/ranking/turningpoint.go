@@ -105,9 +105,9 @@ func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sente
 		return nil
 	}
 	if narrow.Flows > 0 {
-		return answer.Reservation.Of(
-			fmt.Sprintf("Topology pays on Ethernet with hashed routes: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays)),
-			fmt.Sprintf("gangplan has only guessed that network. If it is yours, give --set fabric.flows=%d.", narrow.Flows))
+		gain := fmt.Sprintf("Topology pays on Ethernet with hashed routes: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays))
+		return append(answer.Reservation.Of(gain, "gangplan has only guessed that network."),
+			answer.Remedy.Of(fmt.Sprintf("If it is yours, give --set fabric.flows=%d.", narrow.Flows))...)
 	}
 	ratio := ratioText(narrow.Oversubscription)
 	return answer.Reservation.Of(

@@ -4,8 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // This file has the first slide of a review.
@@ -31,7 +33,7 @@ func (r Result) decision() *Slide {
 	}
 
 	words, premises, _ := r.divideHeadline(parts)
-	words = append(words, r.onCause(), parts.Mismatch)
+	words = append(words, r.onNetwork(parts), r.onCause(), parts.Mismatch)
 	if s.Chart != nil {
 		words = append(words, s.Chart.Reservations()...)
 	}
@@ -44,7 +46,7 @@ func (r Result) decision() *Slide {
 func (r Result) divideHeadline(parts *answer.Slide) (words, premises, omitted []string) {
 	rest := parts.Headline[min(1, len(parts.Headline)):]
 	isNeeded := func(s answer.SlideSentence) bool { return s.Qualifies || s.IsGain }
-	count := wordCount(r.onCause(), parts.Mismatch)
+	count := wordCount(r.onNetwork(parts), r.onCause(), parts.Mismatch)
 	for _, sentence := range rest {
 		if isNeeded(sentence) && !sentence.IsPremise {
 			count += wordCount(sentence.Text)
@@ -98,6 +100,17 @@ func (r Result) teamsLead() bool {
 }
 
 func (r Result) ownChartMustLead() bool { return len(r.Charts) > 0 && r.Charts[0].MustLead }
+
+// onNetwork has the answer on the network of a sweep whose headline only chooses a policy. It is "" for any other result.
+func (r Result) onNetwork(parts *answer.Slide) string {
+	if r.Sweep == nil || !r.Sweep.ComparesPolicies() || !r.Sweep.ChoiceLeads() || r.Sweep.WithRole(sweep.NetworkRole) == nil {
+		return ""
+	}
+	if further := lists.Find(parts.Lines, func(l *answer.Line) bool { return l.Role == answer.FurtherAnswer }); further != nil {
+		return further.Text
+	}
+	return ""
+}
 
 // onCause says why the logged jobs waited if the answer is a change or a purchase, and where to look if the log does not show why.
 // Otherwise it returns "".

@@ -130,6 +130,9 @@ func (r Result) gainsChart() *plots.Chart {
 		if r.Plan == nil && base != nil {
 			before = base.Name
 		}
+		if r.Sweep != nil && base != nil {
+			before += answer.TodayMark
+		}
 	} else if r.Effect != nil && r.Effect.InsteadOf != "" {
 		before = "with " + r.Effect.InsteadOf
 	} else if r.Effect != nil {

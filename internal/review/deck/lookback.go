@@ -31,7 +31,11 @@ func historyOf(rows []lookback.Row) history {
 			teams[i].Team = plots.NoTeam
 		}
 	}
-	periods := lists.GroupBy(teams, func(r lookback.Row) string { return r.Period })
+	type period struct { // a rest of some hours may begin on the same day as the week after it
+		name  string
+		hours float64
+	}
+	periods := lists.GroupBy(teams, func(r lookback.Row) period { return period{r.Period, r.Hours} })
 	hasJobs := func(r lookback.Row) bool { return file.Or(r.Jobs, 0) > 0 }
 	for len(periods) > 0 && !slices.ContainsFunc(periods[len(periods)-1], hasJobs) {
 		periods = periods[:len(periods)-1]

@@ -26,6 +26,7 @@ func (r Result) assumptions() []*Slide {
 		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
 	}
 	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, parts.AllCaveats)...)...)
+	t.IsAiry = t.Rows == nil
 	if t.Rows == nil && t.Notes == nil {
 		return nil
 	}

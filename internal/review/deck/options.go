@@ -65,6 +65,9 @@ func (all Review) options(first *Slide) *Slide {
 		table.Rows = append(table.Rows, lead.inColumnsOf(table, row))
 	}
 	s.Table = tableOf(table)
+	if lead.ruling().Kind == answer.Effect && len(table.Rows) == 2 && len(table.Headings) == 1 {
+		s.Table = turned(s.Table)
+	}
 
 	legend := lists.Filter(lead.Answer.ForSlides().Screen(answer.Page).Terms, func(term answer.Sentence) bool { return !term.IsDetail })
 	s.Terms = plots.JoinSentences(lists.Map(answer.Texts(legend), asSentence)...)
@@ -73,6 +76,18 @@ func (all Review) options(first *Slide) *Slide {
 		s.Words = plots.JoinSentences(s.Words, "These options are for today's demand, without growth.")
 	}
 	return s
+}
+
+// turned makes the rows of a table its columns, as suits two rows with many figures.
+func turned(t *figure.Table) *figure.Table {
+	column := func(at int) []string {
+		return append([]string{t.Header[at]}, lists.Map(t.Rows, func(row []string) string { return row[at] })...)
+	}
+	other := &figure.Table{Header: column(0), Words: 1, IsAiry: true}
+	for at := 1; at < len(t.Header); at++ {
+		other.Rows = append(other.Rows, column(at))
+	}
+	return other
 }
 
 // asSentence gives an entry of a legend a full stop, so that it does not run into the next.

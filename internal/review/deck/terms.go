@@ -44,7 +44,28 @@ var changeTerms = map[string]term{
 	levers.GangAdmission: {"gang admission", "With gang admission, a job starts only when there are GPUs for all of it."},
 }
 
-var sideEffectTerms = map[*ranking.Figure]term{ranking.Idle: idleHours, ranking.Slowdown: slowdown, ranking.Requeues: requeues}
+// policyTerms explain the labels that name no scheduler.
+var policyTerms = map[string]term{
+	"per-pod":       {"per-pod", "The policy per-pod is kube-scheduler alone, which starts the parts of a job one by one."},
+	"gang":          {"gang", "The policy gang is Kueue, which admits a job as a whole."},
+	"gang-topology": {"gang-topology", "The policy gang-topology is Kueue, and keeps each job in few racks."},
+}
+
+// termsOfPolicies explains the policies that an answer compares.
+func (r Result) termsOfPolicies() (terms []term) {
+	compared := lists.Distinct(lists.Map(r.briefRows(), func(row answer.Row) string { return row.Policy }))
+	for _, label := range []string{"per-pod", "gang", "gang-topology"} {
+		if len(compared) > 1 && slices.Contains(compared, label) && r.Plan == nil {
+			terms = append(terms, policyTerms[label])
+		}
+	}
+	return terms
+}
+
+// briefRows leaves out the schedulers about which nobody has asked.
+func (r Result) briefRows() []answer.Row {
+	return lists.Filter(r.Answer.Brief.Rows, func(row answer.Row) bool { return row.Kind != answer.OtherSchedulerRow && row.Kind != answer.StepRow })
+}
 
 func meaningsOf(terms ...term) string {
 	return plots.JoinSentences(lists.Map(lists.Distinct(terms), func(t term) string { return t.meaning })...)
@@ -82,11 +103,9 @@ func (r Result) leadingTerms() []term {
 
 // termsOfFirst explains what a reader needs for the first slide alone.
 func (r Result) termsOfFirst(s *Slide) string {
-	terms := slices.Concat(r.termsOfChanges(), r.leadingTerms())
-	if s.Chart != nil {
-		for _, f := range s.Chart.SideEffects {
-			terms = append(terms, sideEffectTerms[f])
-		}
+	terms := slices.Concat(r.termsOfPolicies(), r.termsOfChanges(), r.leadingTerms())
+	if s.Chart != nil && slices.Contains(s.Chart.SideEffects, ranking.Slowdown) { // the other side effects explain themselves
+		terms = append(terms, slowdown)
 	}
 	return meaningsOf(terms...)
 }
@@ -99,7 +118,7 @@ func (r Result) terms(slides []*Slide) []*Slide {
 	b, ruling := r.Answer.Brief, r.ruling()
 	table := r.briefTable()
 
-	terms := slices.Concat(r.termsOfChanges(), r.leadingTerms())
+	terms := slices.Concat(r.termsOfPolicies(), r.termsOfChanges(), r.leadingTerms())
 	for _, row := range b.Rows {
 		for _, change := range row.Changes {
 			if t, isKnown := changeTerms[change]; isKnown {

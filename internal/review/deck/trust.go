@@ -22,7 +22,11 @@ const mostDoubts = 3
 
 // trust sets the replay against the log, above the weightiest caveats.
 func (r Result) trust() *Slide {
-	doubts := r.Answer.ForSlides().Doubts()
+	policy := r.ruling().Policy
+	isOfAnswer := func(n notice.Note) bool {
+		return policy == "" || len(n.Policies) == 0 || slices.Contains(n.Policies, policy)
+	}
+	doubts := r.Answer.ForSlides().Doubts().Where(isOfAnswer) // the appendix has those on the other rows
 	s := &Slide{Kind: TrustSlide, Title: trustTitle(r.Answer), Chart: r.matchChart(), Foot: r.subject()}
 	if s.Chart != nil {
 		const meaning = "A replay simulates the logged jobs on today's cluster. The closer it comes to the log, the more you can trust its other figures."

@@ -174,8 +174,15 @@ func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
 		c.Max.Y = t.drawRows(c) - gutter/2
 	}
 
+	var air vg.Length // above each further label
+	if t.IsAiry && len(t.Rows) == 0 {
+		air = max(0, min(mostPadding/2, (c.Size().Y-t.height(c.Size().X, ofNotes))/vg.Length(len(t.Notes)+1)))
+	}
 	for i, paragraph := range t.paragraphs(c.Size().X, ofNotes) {
 		c.Max.Y -= t.gapAbove(i)
+		if t.Notes[i].Label != "" {
+			c.Max.Y -= air
+		}
 		label := newBlock(t.Notes[i].Label, boldStyle, t.labelWidth())
 		label.draw(c)
 		paragraph.draw(draw.Crop(c, t.labelWidth(), 0, 0, 0))
