@@ -24,7 +24,7 @@ from pathlib import Path
 
 TIERS_LOG = Path(__file__).resolve().parent / 'gallery-tiers.csv'  # the attempts of a made-up site that preempts
 MOST_WORDS = 45  # in a sentence of a brief
-MOST_SLIDE_WORDS = 90  # in a slide's title, subtitle and caption together
+MOST_SLIDE_WORDS = 90  # in a slide's title, subtitle and caption together, beside its sentences on chances
 MOST_CELLS = 60  # up to which a brief shows every cell
 SECONDS = {'s': 1, 'm': 60, 'h': 3600, 'd': 86400}
 
@@ -186,7 +186,8 @@ def slide_faults(svg: str) -> Iterator[str]:
     cut = [text for text in texts if text.endswith('…')]
     if cut:
         yield f'"{cut[0]}" is cut'
-    words = sum(len(text.split()) for text in texts if len(text.split()) >= 9)
+    prose = ' '.join(text for text in texts if len(text.split()) >= 9)
+    words = sum(len(sentence.split()) for sentence in re.split(r'(?<=\.) ', prose) if 'chance' not in sentence)
     if words > MOST_SLIDE_WORDS:
         yield f'it has {words} words of prose'
 

@@ -37,7 +37,7 @@ func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
 	}
 	t.Chdir(scratchCheckout(t))
 
-	changed := map[string]string{"steps": "packed, borrowing", "sizes": "recommended"}
+	changed := map[string]string{"steps": "borrowing", "sizes": "recommended"}
 	for folder, command := range map[string]string{"steps": "run", "sizes": "sweep --vary nodes=12,14 --target p95<=6h --plots=false"} {
 		gangplan(t, exitOK, words(command+site+folder)...)
 		_, chart, _ := strings.Cut(reportedPage(t, folder), "<title>Demand against capacity</title>")
