@@ -261,7 +261,7 @@ func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill], cluster: {synthetic: {hosts: 8, gpus: 8}},
   workload: {trace: log.csv, completeFrom: 10h, logged: {}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=8,10"), "Every size begins with today's backlog.")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=8,10"), "The replay of every size begins with today's backlog.")
 }
 
 // On day 10, thirty jobs of user a each need the whole cluster for a quarter of an hour.
