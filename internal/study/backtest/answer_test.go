@@ -11,8 +11,8 @@ import (
 
 func TestOnlyAMatchThatProvesSomethingRecommendsTheScenario(t *testing.T) {
 	for want, r := range map[string]Report{
-		matchAdvice[record.Good]: {},
-		matchAdvice[record.Poor]: {Check: &metrics.LogCheck{Match: string(record.Poor)}},
+		matchAdvice[record.Good]:    {},
+		matchAdvice[record.Poor]:    {Check: &metrics.LogCheck{Match: string(record.Poor)}},
 		"Do not rely on this match": {Findings: notice.Findings{notice.Doubt(noContention, "hardly a job waited")}},
 	} {
 		r.Match = record.Good

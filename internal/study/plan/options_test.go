@@ -13,7 +13,7 @@ import (
 )
 
 func TestARefusedChangeGivesItsReason(t *testing.T) {
-	for reason, want := range map[string]string{"job a would stall": "topology: job a would stall.", "forbidden": "place jobs by topology, but you ruled that out."} {
+	for reason, want := range map[string]string{"job a would stall": "topology, because job a would stall.", "forbidden": "place jobs by topology, but you ruled that out."} {
 		s := &steps{Question: &Question{Forbid: []string{"topology"}}, all: &proposal{advice: &advise.Answer{Untried: []advise.Untried{{Name: "topology", Reason: reason}}}}}
 		notes := s.untriedNotes(&Plan{Nodes: Nodes{ToBuy: new(1)}}, notice.MayChange)
 		if len(notes) != 1 || !strings.HasSuffix(notes[0].Text, want) {
