@@ -99,10 +99,10 @@ func (o *Opening) addWholeLog(own, whole Ruling) {
 	if whole.NodesToBuy == nil {
 		return
 	}
-	also := NewStatement(nil, "the whole log alone takes "+furtherNodes(whole))
+	also := NewStatement(nil, "by the whole log instead, you would need "+furtherNodes(whole))
 	at := 0
 	if o.Schedule.IsDecision() { // it follows the purchase without growth
-		also, at = NewStatement(nil, "without growth, the whole log alone takes "+furtherNodes(whole)).AsDetail(), 1
+		also, at = NewStatement(nil, "by the whole log instead, and without growth, you would need "+furtherNodes(whole)).AsDetail(), 1
 	}
 	also.Ruling = whole
 	if own.NodesToBuy != nil && *own.NodesToBuy == *whole.NodesToBuy && slices.Equal(own.Changes, whole.Changes) {
@@ -126,7 +126,7 @@ func furtherNodes(r Ruling) string {
 }
 
 func riseOf(t *demand.Trend) string {
-	return fmt.Sprintf("from %s to %s GPUs", text.Number(t.Earlier, 0), text.Number(t.Recent, 0))
+	return fmt.Sprintf("from an earlier mean of %s GPUs to %s", text.Number(t.Earlier, 0), text.Number(t.Recent, 0))
 }
 
 // sourceOf is a clause on the team with the largest part of a rise, or "" unless there are several.

@@ -125,11 +125,11 @@ func HeadroomMark(share string) string { return " (" + share + " headroom)" }
 
 // HeadroomLegend explains the size with a share of headroom.
 func HeadroomLegend(nodes int, share string) string {
-	return fmt.Sprintf("The size of %s has %s headroom: it also meets the target with %[2]s more demand.", text.Count(nodes, "node"), share)
+	return fmt.Sprintf("A cluster of %s has %s headroom, which means that it also meets the target with %[2]s more demand.", text.Count(nodes, "node"), share)
 }
 
 // QuotasRiseLegend follows a table whose larger sizes were simulated with larger quotas.
-const QuotasRiseLegend = "Added nodes also raise the quotas."
+const QuotasRiseLegend = "In the rows with more nodes, the quotas grow too."
 
 // A SizeRow is one size in the table of a purchase. Its strings are finished cells, and may be "".
 type SizeRow struct {

@@ -108,7 +108,7 @@ func (s *Schedule) legend() (legend []string) {
 		legend = append(legend, fmt.Sprintf("With the minimum for %s, raise %s.", monthOf(p), p.RaisedQuotas))
 	}
 	if s.hasSaferSizes() {
-		legend = append(legend, fmt.Sprintf("Headroom is %g%% more nodes than a month needs, for a month that is busier.", float32(100*s.Headroom)))
+		legend = append(legend, fmt.Sprintf("The sizes with headroom have %g%% more nodes than the minimum, in case a month is busier.", float32(100*s.Headroom)))
 	}
 	if s.hasSaferSizes() && ofMonths != nil {
 		legend = append(legend, "With headroom, raise all quotas further, in proportion to the further nodes.")
@@ -120,7 +120,7 @@ func (s *Schedule) legend() (legend []string) {
 		legend = append(legend, ChanceLegend)
 	}
 	if s.orders(minimumOf) != nil || s.hasSaferSizes() {
-		legend = append(legend, "Order earlier by your delivery time.")
+		legend = append(legend, "Place each order earlier by the time that delivery takes.")
 	}
 	return legend
 }

@@ -148,7 +148,7 @@ func (o SizeOutcome) verdict() string {
 	case AllMiss:
 		return "no tested size meets " + target
 	case AllOverloaded:
-		return "cut the demand, as even the largest tested size is overloaded"
+		return "even the largest tested size is overloaded, so cut the demand"
 	}
 	return ""
 }
@@ -169,7 +169,7 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 
 	switch {
 	case math.IsInf(f.After.low, 1):
-		return fmt.Sprintf("the %s is that of a job that never starts", f.Title)
+		return fmt.Sprintf("the %s is endless, because some jobs never start", f.Title)
 	case f.Before == Value{}, math.IsInf(f.Before.low, 1):
 		return fmt.Sprintf("the %s %s %s", f.Title, is, f.After)
 	case f.BeforeOn != "" && o.Where == "" && o.Size != "":

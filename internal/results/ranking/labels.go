@@ -37,6 +37,19 @@ var changeWords = map[string]struct{ noun, meaning string }{
 	"longer-timeout":          {"longer timeout", ""},
 }
 
+// ChangeNoun is what the label of a row calls a change.
+func ChangeNoun(change string) string { return cmp.Or(changeWords[change].noun, change) }
+
+// ChangeDefinitions explains those of some changes whose nouns do not say what they do.
+func ChangeDefinitions(changes []string) (legend []answer.Sentence) {
+	for _, change := range changes {
+		if words := changeWords[change]; words.meaning != "" {
+			legend = lists.AppendNew(legend, answer.Definition("", words.noun, words.meaning))
+		}
+	}
+	return legend
+}
+
 // installsKueue reports whether some changes to the policy with a label take another scheduler.
 func installsKueue(policy string, changes []string) bool {
 	return policy == "per-pod" && slices.Contains(changes, gangAdmission)
@@ -52,7 +65,7 @@ func SetupName(policy string, changes []string) string {
 	var nouns []string
 	for _, change := range changes {
 		if change != gangAdmission || !installsKueue(policy, changes) {
-			nouns = append(nouns, cmp.Or(changeWords[change].noun, change))
+			nouns = append(nouns, ChangeNoun(change))
 		}
 	}
 	if installsKueue(policy, changes) {

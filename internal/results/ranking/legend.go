@@ -57,8 +57,13 @@ func Legend(rows []*Candidate, columns []Measure) []answer.Sentence {
 		legend = append(legend, answer.Definition(answer.WorkDelayColumn, "work delay",
 			"how much later jobs end than on an empty cluster, on average; each job is weighted by its GPU-hours"))
 	}
-	legend = append(legend, lists.Filter(columnDefinitions, func(d answer.Sentence) bool { return has(d.Of) })...)
+	legend = append(legend, ColumnDefinitions(has)...)
 	return slices.Concat(legend, answer.Plain(GPUJobsLegend(rows)...))
+}
+
+// ColumnDefinitions explains the usual columns that a table has, apart from the delays.
+func ColumnDefinitions(has func(answer.ColumnID) bool) []answer.Sentence {
+	return lists.Filter(columnDefinitions, func(d answer.Sentence) bool { return has(d.Of) })
 }
 
 // WithoutMarks drops the entry on the mark of looser rules, for a table whose labels have words for those.

@@ -181,7 +181,7 @@ func (r Result) optionsTitle() string {
 		if buying.AddedCost != nil {
 			purchase += ", for " + tableprint.Money(*buying.AddedCost, r.Currency) + " a month"
 		}
-		return fmt.Sprintf("With %s, today's nodes meet the target. Buying alone would take %s.", r.Plan.ChangeName(), purchase)
+		return fmt.Sprintf("With %s, today's nodes meet the target. Without the changes, you would need %s.", r.Plan.ChangeName(), purchase)
 	}
 
 	// The gain of a plan for a what-if is over that what-if, and today's wait may be far shorter than both.

@@ -73,7 +73,7 @@ func TestSizesBeginWithAnOverload(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		sizes := []Option{{Nodes: 4, Overloaded: isOverloaded}, {Nodes: 6}}
 		p := &Plan{Kind: answer.Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
-		if got := p.chooseTarget(); strings.HasPrefix(got, "add nodes, as the cluster is overloaded") != isOverloaded {
+		if got := p.chooseTarget(); strings.HasPrefix(got, "the cluster is overloaded, so add nodes") != isOverloaded {
 			t.Error(got)
 		}
 	}

@@ -80,11 +80,17 @@ func (p *Plan) differences(hasChanges bool, nodes int) string {
 		changes = append(changes, answer.BaseLabel(true))
 	}
 	if hasChanges {
-		for _, c := range slices.Concat(p.Changes, p.SetAside) {
-			changes = slices.Concat(changes, advise.InWords(c.Includes), advise.InWords([]string{c.Name}))
-		}
+		changes = append(changes, lists.Map(p.changesOfRows(), ranking.ChangeNoun)...)
 	}
-	return answer.SizeLabel(lists.Distinct(changes), nodes-p.Nodes.Today)
+	return answer.SizeLabel(changes, nodes-p.Nodes.Today)
+}
+
+// changesOfRows has the names of all changes that the rows with changes make.
+func (p *Plan) changesOfRows() (names []string) {
+	for _, c := range slices.Concat(p.Changes, p.SetAside) {
+		names = append(append(names, c.Includes...), c.Name)
+	}
+	return lists.Distinct(names)
 }
 
 // withoutChangesMark ends the label of a purchase that takes the place of the changes.

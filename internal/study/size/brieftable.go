@@ -158,7 +158,7 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		if p.OnlyFirstMisses() {
 			verdict = notAsLogged
 		}
-		last := []answer.SizeCell{answer.PlainCell("meets it", verdict), row.SetChance(f.chanceOf(p)), answer.CostCell(row.AddedCost, q.currency)}
+		last := []answer.SizeCell{answer.PlainCell("meets target", verdict), row.SetChance(f.chanceOf(p)), answer.CostCell(row.AddedCost, q.currency)}
 		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), last)
 		return row
 	})
@@ -265,6 +265,6 @@ func (p *Point) MonthlyCost() *float64 {
 
 // These say how the recorded waits correct the simulated ones: in a table of sizes, and where other waits stand beside them.
 const (
-	CorrectedLegend = "These waits are the recorded ones, scaled by the simulated change."
-	ExpectedLegend  = "Corrected waits are the recorded ones, scaled by the simulated change."
+	CorrectedLegend = "gangplan estimates these waits by applying the simulated change to your logged waits."
+	ExpectedLegend  = "gangplan estimates the corrected waits by applying the simulated change to your logged waits."
 )

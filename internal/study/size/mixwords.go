@@ -42,7 +42,7 @@ func (m *Mix) sentences() []answer.Sentence {
 		return answer.NewStatement(nil, "how many nodes to own is unknown, because the owned nodes have no price",
 			"state one, as in prices: {nodeHour: {default: 12}}").Sentences
 	case m.Cheapest == nil:
-		return answer.Decision.Of("No number of owned nodes is shown to meet the target, with or without renting.")
+		return answer.Decision.Of("No number of owned nodes that gangplan tried meets the target, with or without renting.")
 	}
 
 	sentences := answer.Decision.Of(text.Sentence(m.Action(m.Cheapest)))
@@ -93,7 +93,7 @@ func (m *Mix) conditions() (sentences []string) {
 		sentences = append(sentences, "Remove the quota of the nodes and pools that go, or Kueue still admits jobs to it.")
 	}
 	if m.Cheapest.Rents && m.Cheapest.RentPerHour > 0 && m.unlimitedStock {
-		sentences = append(sentences, "This presumes that rented nodes are always in stock.")
+		sentences = append(sentences, "This assumes that rented nodes are always in stock.")
 	}
 	return sentences
 }
@@ -101,7 +101,7 @@ func (m *Mix) conditions() (sentences []string) {
 // Table has today's nodes and the best mixes, with one metric of the targets.
 func (m *Mix) Table(metric string) tableprint.Grid {
 	g := tableprint.Grid{Words: 1,
-		Header: []string{"", "owned nodes", perHour(m.Currency), "of that, rent", metrics.Title(metric), "meets it"}}
+		Header: []string{"", "owned nodes", perHour(m.Currency), "of that, rent", metrics.Title(metric), "meets target"}}
 	add := func(name string, b *Bill) {
 		if b == nil {
 			return

@@ -92,12 +92,12 @@ func (offers Offers) sentences(currency string) conclusion {
 
 	switch cheapest, undecided := offers.Cheapest(), offers.Undecided(); {
 	case cheapest == nil && !offers.Help():
-		return decided("No offer alone is shown to meet the target, however many of its nodes are bought.", answer.Figures.Of(offers.tooSmall()...)...)
+		return decided("No offer meets the target by itself, at any number of nodes that gangplan tried.", answer.Figures.Of(offers.tooSmall()...)...)
 	case cheapest == nil:
-		return decided("The offers cannot be compared, because nobody has stated how fast their GPUs are against today's.", answer.Figures.Of(offers[0].unstated)...)
+		return decided("The offers cannot be compared, because you have not said how fast their GPUs are against today's.", answer.Figures.Of(offers[0].unstated)...)
 	case len(undecided) > 0:
 		names := lists.Map(undecided, func(o Offer) string { return o.Name })
-		depends := fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated.", text.List(names))
+		depends := fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which you have not given.", text.List(names))
 		known := fmt.Sprintf("Buying %s meets the target for %s an hour.", cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
 		return decided(depends, answer.Figures.Of(known)...)
 	}
@@ -195,7 +195,7 @@ func (offers Offers) Sources() []string {
 	if sources == nil {
 		return nil
 	}
-	return []string{"Published: training benchmarks in " + text.List(lists.Distinct(sources)) + "."}
+	return []string{"The speeds come from the training benchmarks in " + text.List(lists.Distinct(sources)) + "."}
 }
 
 // Table has a row for each offer, with one metric of the targets. It has none if nothing has to be bought,

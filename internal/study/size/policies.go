@@ -70,7 +70,7 @@ func (a *Answer) comparedAnswers() conclusion {
 		role = answer.Decision
 	}
 	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.Met }) {
-		c.headline = append(c.headline, role.Of(fmt.Sprintf("No %s is shown to meet the target under any policy.", a.question.valueNoun()))...)
+		c.headline = append(c.headline, role.Of(fmt.Sprintf("No %s that gangplan tried meets the target under any policy.", a.question.valueNoun()))...)
 		return c
 	}
 
@@ -107,7 +107,7 @@ func (a *Answer) neededSentence(results []PolicyResult) string {
 	case q.rents:
 		return fmt.Sprintf("The owned nodes with the least total cost are %s.", values)
 	case q.buysNodes():
-		return fmt.Sprintf("Before headroom, the nodes needed are %s.", values)
+		return fmt.Sprintf("Without headroom, the number of nodes that you need is %s.", values)
 	default:
 		return fmt.Sprintf("The %s %s that meets the target is %s.", q.Extreme, q.valueNoun(), values)
 	}

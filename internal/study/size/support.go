@@ -50,7 +50,7 @@ type Refusal struct {
 
 // The remedies that name a flag.
 const (
-	StateLimits = "State them with --quotas NAME=GPUS,NAME=GPUS, or say --quotas none"
+	StateLimits = "Give the queues' limits with --quotas NAME=GPUS,NAME=GPUS, or give --quotas none"
 	acceptLoad  = "If the log and the nodes are right, --accept-load gives the answer"
 )
 
@@ -220,9 +220,9 @@ func (s *search) doubtOnSimulation(today *Today) *Refusal {
 	case match == record.Poor && today.RecordedMet == nil:
 		return UnexplainedBy(s.record)
 	case q.limits == record.LimitsGuessed:
-		return &Refusal{Obstacle: UnknownLimits, Because: "its jobs seem to wait at limits of their queues, which nobody has stated", Remedy: StateLimits}
+		return &Refusal{Obstacle: UnknownLimits, Because: "its jobs seem to wait at limits of their queues, which you have not given", Remedy: StateLimits}
 	case q.limits == record.LimitsUnknown && match != record.Good:
-		return &Refusal{Obstacle: UnknownLimits, Because: "it names several queues, and nobody has stated their limits", Remedy: StateLimits}
+		return &Refusal{Obstacle: UnknownLimits, Because: "it names several queues, and you have not given their limits", Remedy: StateLimits}
 	}
 	return nil
 }

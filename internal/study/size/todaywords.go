@@ -31,9 +31,9 @@ func (f *PolicyResult) shortToday(q *Question, role answer.Role) []answer.Senten
 	case t.point.Overloaded:
 		objection = "But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
 	case t.Met && !*t.RecordedMet:
-		objection = "The simulation meets it, so its sizes are too small."
+		objection = "The simulation meets the target, so the sizes that it finds are too small."
 	case !t.Met && *t.RecordedMet:
-		objection = "The simulation misses it, so its sizes are too large."
+		objection = "The simulation misses the target, so the sizes that it finds are too large."
 	}
 	return append(role.Of(t.recordedSentence(q)), answer.Reservation.Of(objection)...)
 }
@@ -78,7 +78,7 @@ func (q *Question) todaysSubject(nodes int) string {
 		return "With your changes, " + text.Count(nodes, "node")
 	}
 	if len(q.changes) > 0 {
-		return fmt.Sprintf("With the advised changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
+		return fmt.Sprintf("With the recommended changes (%s), today's %s", strings.Join(q.changes, ", then "), text.Count(nodes, "node"))
 	}
 	if nodes == 0 {
 		return "Today's rented nodes"

@@ -66,7 +66,7 @@ func TestTheMarkOfAPolicyAdvisesNoNetwork(t *testing.T) {
 	policies := axisOn("policy", "gang", "per-pod")
 
 	for want, other := range map[string]Axis{
-		"recommended":                             axisOn("waitForPodsReady.timeout", "5m", "30m"),
+		"recommended": axisOn("waitForPodsReady.timeout", "5m", "30m"),
 		"recommended, and quoted in the headline": axisOn(uplinks, "2", "4"),
 	} {
 		r := reviewOf(madeUpSweep([]Axis{policies, other}, gangWins))

@@ -54,11 +54,11 @@ func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
 func TestASetOfCellsIsNamedByWhatTheyShare(t *testing.T) {
 	axes := []Axis{axisOn("policy", "per-pod", "gang"), axisOn("nodes", "8", "12", "16", "20"), axisOn("scale.demand", "1", "2")}
 	for want, values := range map[string][]string{
-		"on 8 nodes":                                  {"per-pod 8 1", "per-pod 8 2", "gang 8 1", "gang 8 2"},
-		"under per-pod on 12 nodes":            {"per-pod 12 1", "per-pod 12 2"},
-		"under gang on 8 to 16 nodes with 2× demand": {"gang 8 2", "gang 12 2", "gang 16 2"},
+		"on 8 nodes":                {"per-pod 8 1", "per-pod 8 2", "gang 8 1", "gang 8 2"},
+		"under per-pod on 12 nodes": {"per-pod 12 1", "per-pod 12 2"},
+		"under gang on 8 to 16 nodes with 2× demand":                                        {"gang 8 2", "gang 12 2", "gang 16 2"},
 		"under gang on 8 nodes with 1× demand, and under per-pod on 8 nodes with 2× demand": {"gang 8 1", "per-pod 8 2"},
-		"in the 3 cells marked !": {"gang 8 2", "gang 12 2", "gang 20 2"},
+		"in the 3 cells marked !":                                                           {"gang 8 2", "gang 12 2", "gang 20 2"},
 	} {
 		r := reviewOf(madeUpSweep(axes, oneHour))
 		setups := setupsWith(r, values...)
