@@ -77,7 +77,7 @@ func TestAnOfferWithoutASpeedHasOnlyABreakEven(t *testing.T) {
 	if speed := *o.BreakEven.Speed; speed < 1.85 || speed > 1.95 || *o.NodesAtEqualSpeed != 8 {
 		t.Errorf("break-even at %v, and %d nodes at equal speed", speed, *o.NodesAtEqualSpeed)
 	}
-	wantSentence(t, f, "depends on the speed of new, which nobody has stated")
+	wantSentence(t, f, "depends on the speed of new, which you have not given")
 }
 
 func TestAnOfferIsBoughtInWholeUnits(t *testing.T) {

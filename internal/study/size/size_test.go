@@ -206,7 +206,7 @@ func TestNullMeetsNothing(t *testing.T) {
 		if found.Met || found.Answer != nil {
 			t.Errorf("%s: met by %v", op, found.Answer)
 		}
-		if !strings.Contains(found.Sentences[1], "never starts") {
+		if !strings.Contains(found.Sentences[1], "never start") {
 			t.Error(found.Sentences[1])
 		}
 	}
