@@ -229,7 +229,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue on"},
 		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue on"},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
-		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait under 30s"},
+		{"size calm.yaml --policy gang --target p95<30", exitOK, "p95 wait must be under 30s"},
 		{"advise jobs.csv", exitUsage, "expected --nodes"},
 		{"advise -f jobs.csv", exitUsage, "gangplan advise --trace jobs.csv --nodes"},
 		{"run jobs.csv --trace jobs.csv --nodes 2x8", exitOK, "Replayed jobs.csv on 16 GPUs: 2 jobs"},

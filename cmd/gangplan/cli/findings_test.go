@@ -351,8 +351,8 @@ var statedOtherwise = map[notice.Code]string{
 	notice.PoorMatch:        "poor; ",
 	notice.Overloaded:       "cluster is overloaded",
 	notice.UnexplainedWaits: "% unexplained",
-	"unknown-limits":        "nobody has stated their limits",
-	notice.QueuesPooled:     "nobody has stated their limits",
+	"unknown-limits":        "you have not given their limits",
+	notice.QueuesPooled:     "you have not given their limits",
 	"quotas-must-grow":      "With the new nodes, raise the quota of a to 16 GPUs",
 	"waits-for-quota":       "jobs wait mostly for quota, so borrowing may save some of these nodes",
 }

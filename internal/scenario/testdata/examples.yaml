@@ -421,6 +421,9 @@ seen:
   clusterUID: 0b5e6c1e
   kueueAPI: v1beta2
   stopped: [vision]
+  podGroups: true
+  kindsWithoutPodGroups: [PyTorchJob]
+  shortLastWaves: [ml/waves]
   clusterQueues:
   - name: vision
     admissionChecks: true
