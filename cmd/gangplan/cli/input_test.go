@@ -163,7 +163,7 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 			}
 		}
 		expectCommand(t, "plan"+given+change, exitOK, "\nwhat-if ")
-		expectCommand(t, "run"+given+change+" -o brief", exitOK, "backfill (today)")
+		expectCommand(t, "run"+given+change+" -o brief", exitOK, "\ntoday ")
 		const ofToday = "These figures include a quota of 16 GPUs for b. Without that, the p95 wait is"
 		for _, command := range []string{"advise", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
 			expectCommand(t, command+given+change+" -o brief", exitOK, ofToday)

@@ -131,7 +131,7 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 		{"advise" + log + "--policy backfill", "Assumed: The network is Ethernet, and a rack's uplinks carry all"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "and the cluster stays as it is"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
-		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "With topology, the work delay"},
+		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "With packing and topology, the work delay"},
 	} {
 		if brief := oneLineBrief(t, c.line); !strings.Contains(brief, c.want) {
 			t.Errorf("%s: expected %q in %s", c.line, c.want, brief)
