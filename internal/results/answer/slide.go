@@ -47,7 +47,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	s := &Slide{}
 
 	// 1. The roles say which sentences the title keeps.
-	headline := withAlternativeAfterGain(screen.sentences)
+	headline := screen.sentences
 	gain := slices.IndexFunc(headline, isOfFigures)
 	for i, sentence := range headline {
 		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain, sentence.Role == Premise})
@@ -82,19 +82,6 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 }
 
 func isOfFigures(s Sentence) bool { return s.Role == Figures }
-
-// withAlternativeAfterGain serves a slide, whose sentences share a paragraph. There the gain would pass for that of the row which
-// the sentence before it names.
-func withAlternativeAfterGain(headline []Sentence) []Sentence {
-	gain := slices.IndexFunc(headline, isOfFigures)
-	if gain < 1 || headline[gain-1].Role != Alternative {
-		return headline
-	}
-
-	swapped := slices.Clone(headline)
-	swapped[gain-1], swapped[gain] = headline[gain], headline[gain-1]
-	return swapped
-}
 
 func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }
 

@@ -113,15 +113,3 @@ func TestSlidesDoNotExplainTheNamesThatTheUserHasTyped(t *testing.T) {
 		t.Errorf("legend = %v, want %v", got, b.Legend[1:])
 	}
 }
-
-func TestOnlyAnAlternativeFollowsTheGainOnASlide(t *testing.T) {
-	for role, want := range map[Role][]SlideSentence{
-		Alternative: {{Text: "Use a."}, {Text: "Gain.", IsGain: true}, {Text: "Second.", Qualifies: true}},
-		Reservation: {{Text: "Use a."}, {Text: "Second.", Qualifies: true}, {Text: "Gain.", IsGain: true}},
-	} {
-		b := &Brief{Sentences: []Sentence{{Role: Decision, Text: "Use a."}, {Role: role, Text: "Second."}, {Role: Figures, Text: "Gain."}}}
-		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
-			t.Errorf("%s: headline = %v, want %v", role, got, want)
-		}
-	}
-}

@@ -61,7 +61,7 @@ func sweepCurve(in *Input, o *Options) (Slide, error) {
 	c := s.chart(m.Title, definitionOf(d.Review, m))
 	y, guides := s.scaleWith(m, levelOf(d, o.Target))
 	for _, group := range sweep.Groups(s.shown, s.further...) {
-		p := s.panel(s.describe(group[0], s.further), m, group, s.x, m.Text)
+		p := s.panel(sweep.Describe(group[0], s.further), m, group, s.x, m.Text)
 		p.Y, p.Guides = y, guides
 		c.Panels = append(c.Panels, p)
 	}

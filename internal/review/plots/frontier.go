@@ -38,7 +38,7 @@ func frontier(in *Input, o *Options) (Slide, error) {
 
 	var ends []*sweep.Setup
 	for _, group := range sweep.Groups(s.shown, s.further...) {
-		p := figure.Panel{Title: s.describe(group[0], s.further), Y: y, Guides: guides}
+		p := figure.Panel{Title: sweep.Describe(group[0], s.further), Y: y, Guides: guides}
 		p.X, p.Uprights = costAxis(in.Sweep.Today, o.Cost)
 
 		var rings []candidate

@@ -286,15 +286,6 @@ type policySeries struct {
 	isPacked bool // its setups are packed rows
 }
 
-// describe is sweep.Describe with the changes in place of the word "recommended".
-func (s *arrangement) describe(setup *sweep.Setup, on []*sweep.Dimension) string {
-	name := sweep.Describe(setup, on)
-	if s.IsRecommended(setup) && slices.Contains(on, s.Policy()) {
-		return strings.Replace(name, s.Policy().Label(setup), s.ChangedName(), 1)
-	}
-	return name
-}
-
 // series gives the first row of each policy the colour that this has in every chart.
 func (s *arrangement) series() (all []policySeries) {
 	var keys []string
@@ -307,7 +298,7 @@ func (s *arrangement) series() (all []policySeries) {
 			key = name
 		}
 		keys = append(keys, key)
-		all = append(all, policySeries{name: ranking.MarkedInChart(s.describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isSetting && s.IsRecommended(first), example: first})
+		all = append(all, policySeries{name: ranking.MarkedInChart(sweep.Describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isSetting && s.IsRecommended(first), example: first})
 	}
 	for _, same := range sweep.Groups(s.packedOf(s.shown), s.coloured...) {
 		packed := same[0]
