@@ -20,7 +20,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
 	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|packing|Kueue(?: with \w+)?|backfill)‡?(?: \*)? +(\d\S*)`)
-	turningPoints := []string{"placement helps if they carry about 1/8", "does not clearly help even if they carry only 1/16"}
+	turningPoints := []string{"placement shortens delays if the uplinks carry about 1/8", "does not clearly shorten delays even if the uplinks carry only 1/16"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0

@@ -113,6 +113,9 @@ func (s *Schedule) legend() (legend []string) {
 	if s.hasSaferSizes() && ofMonths != nil {
 		legend = append(legend, "With headroom, raise all quotas further, in proportion to the further nodes.")
 	}
+	if s.Rows[0].AddedCost != nil {
+		legend = append(legend, "Each cost is the monthly total of all nodes that you have bought by that date.")
+	}
 	if s.GrowsFrom != "" {
 		legend = append(legend, fmt.Sprintf("The demand grows from the end of the chosen period, which is %s.", s.GrowsFrom))
 	}

@@ -150,7 +150,7 @@ func (c TeamChange) cell(seconds *float64) string {
 func (c TeamChange) outcomeInWords() string {
 	switch {
 	case c.MoreUndoneJobs > 0:
-		return "loses " + text.Count(c.MoreUndoneJobs, "job")
+		return text.CountOf(c.MoreUndoneJobs, "more job never finishes", "more jobs never finish")
 	case c.Outcome != IsLevel:
 		return string(c.Outcome)
 	case c.IsUnknown:

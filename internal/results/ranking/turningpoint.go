@@ -90,12 +90,12 @@ func (s *Steps) whenTopologyPays() string {
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch turn := s.turningPoint(); {
 	case turn > 0:
-		return fmt.Sprintf("%s helps if they carry about %s of it (%s) or less", subject, shareOfBandwidth(turn), ratioText(turn))
+		return fmt.Sprintf("%s shortens delays if the uplinks carry about %s of that bandwidth (%s) or less", subject, shareOfBandwidth(turn), ratioText(turn))
 	case doubtful != nil:
-		return fmt.Sprintf("%s may help if they carry %s of it (%s)", subject, shareOfBandwidth(doubtful.Oversubscription), ratioText(doubtful.Oversubscription))
+		return fmt.Sprintf("%s may shorten delays if the uplinks carry %s of that bandwidth (%s)", subject, shareOfBandwidth(doubtful.Oversubscription), ratioText(doubtful.Oversubscription))
 	}
 	narrowest := probes[len(probes)-1].Oversubscription
-	return fmt.Sprintf("%s does not clearly help even if they carry only %s of it (%s)", subject, shareOfBandwidth(narrowest), ratioText(narrowest))
+	return fmt.Sprintf("%s does not clearly shorten delays even if the uplinks carry only %s of that bandwidth (%s)", subject, shareOfBandwidth(narrowest), ratioText(narrowest))
 }
 
 // onNarrowUplinks says when topology pays, and how to state the uplinks. It is nil for nil. where names the point of a sweep

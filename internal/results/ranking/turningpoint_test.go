@@ -32,11 +32,11 @@ func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 		probes       []metrics.Probe
 		want         string
 	}{
-		{25, []metrics.Probe{pays(8)}, "helps if they carry about 1/8 of it (8:1)"},
-		{25, []metrics.Probe{loses(8), loses(16)}, "does not clearly help even if they carry only 1/16 of it (16:1)"},
-		{25, []metrics.Probe{loses(8), {Oversubscription: 16, MayPay: true}}, "may help if they carry 1/16 of it (16:1)"},
-		{10, []metrics.Probe{loses(2)}, "helps if they carry about 1/4 of it (4:1)"},
-		{10, []metrics.Probe{pays(2), loses(1)}, "helps if they carry about 1/2 of it (2:1)"},
+		{25, []metrics.Probe{pays(8)}, "shortens delays if the uplinks carry about 1/8 of that bandwidth (8:1)"},
+		{25, []metrics.Probe{loses(8), loses(16)}, "does not clearly shorten delays even if the uplinks carry only 1/16 of that bandwidth (16:1)"},
+		{25, []metrics.Probe{loses(8), {Oversubscription: 16, MayPay: true}}, "may shorten delays if the uplinks carry 1/16 of that bandwidth (16:1)"},
+		{10, []metrics.Probe{loses(2)}, "shortens delays if the uplinks carry about 1/4 of that bandwidth (4:1)"},
+		{10, []metrics.Probe{pays(2), loses(1)}, "shortens delays if the uplinks carry about 1/2 of that bandwidth (2:1)"},
 	} {
 		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}

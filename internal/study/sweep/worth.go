@@ -112,7 +112,7 @@ func (r briefing) worthRemark() string {
 	}
 
 	if g.rival != "" && r.packedRivalKeepsUp() {
-		words.Sentences = append(words.Sentences, answer.Reservation.Of("Packing alone may do as much.")...)
+		words.Sentences = append(words.Sentences, answer.Reservation.Of("Packing alone may give the same gain.")...)
 	}
 	if g.after.LeadsByGuess(&g.before.Candidate) { // more nodes do not remove stalls, so a guess can make the count arbitrarily large
 		words.Premises = []string{"your jobs use the network as guessed"}
