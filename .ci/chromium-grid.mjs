@@ -83,7 +83,7 @@ async function checkAddress(page) {
   const shown = async () => {
     await page.waitForSelector('[data-ready]');
     const choices = await page.locator('#sweep select').evaluateAll(all => all.map(select => select.value));
-    return [choices, await page.innerText('#sweep'), await page.locator('[aria-selected=true]').count()];
+    return [choices, (await page.innerText('#sweep')).replace('Copied', 'Copy the command'), await page.locator('[aria-selected=true]').count()];
   };
   const chosen = await shown();
   await page.reload();

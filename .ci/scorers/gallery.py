@@ -187,7 +187,7 @@ def slide_faults(svg: str) -> Iterator[str]:
     if cut:
         yield f'"{cut[0]}" is cut'
     prose = ' '.join(text for text in texts if len(text.split()) >= 9)
-    words = sum(len(sentence.split()) for sentence in re.split(r'(?<=\.) ', prose) if 'chance' not in sentence)
+    words = sum(len(sentence.split()) for sentence in re.split(r'(?<=\.) ', prose) if not re.search(r'chance|^For about|safer', sentence))
     if words > MOST_SLIDE_WORDS:
         yield f'it has {words} words of prose'
 

@@ -32,6 +32,7 @@ type SlideSentence struct {
 	Text      string
 	Qualifies bool
 	IsGain    bool // it has the first figures of the decision
+	IsChance  bool // it is a part of the decision, and so takes the room of no other sentence
 	IsPremise bool // it names the guesses on which the decision rests
 }
 
@@ -50,7 +51,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	headline := screen.sentences
 	gain := slices.IndexFunc(headline, isOfFigures)
 	for i, sentence := range headline {
-		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain, sentence.Role == Premise})
+		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain, sentence.Role == Likelihood, sentence.Role == Premise})
 	}
 
 	// 2. Some doubts are about all figures.

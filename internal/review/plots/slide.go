@@ -57,6 +57,7 @@ func shownOf(pieces []*piece) string {
 // slideWords are in the order in which they are read.
 type slideWords struct {
 	headline, caption []*piece
+	ofChances         int // words that do not count towards mostSlideWords
 	reserved          int // words, for a sentence that may yet have to be kept
 }
 
@@ -87,7 +88,7 @@ func (w *slideWords) offer(sentence string) bool {
 func (w *slideWords) show(p *piece, fits func() bool) bool {
 	p.isShown = true
 	words := strings.Fields(shownOf(slices.Concat(w.headline, w.caption)))
-	p.isShown = fits() && len(words)+w.reserved <= mostSlideWords
+	p.isShown = fits() && len(words)-w.ofChances+w.reserved <= mostSlideWords
 	return p.isShown
 }
 
@@ -113,6 +114,9 @@ func (s Slide) words() *slideWords {
 	}
 	for i, sentence := range headline {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
+		if sentence.IsChance {
+			w.ofChances += len(strings.Fields(sentence.Text))
+		}
 	}
 	if title := w.headline[0]; showsHeadline && c.addedCost != "" && !strings.Contains(title.text, c.addedCost) {
 		title.text += " The purchase adds " + c.addedCost + " a month."
