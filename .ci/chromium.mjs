@@ -36,7 +36,8 @@ async function checkNumbers(page, {runs, tenants, answer}) {
   assert.equal(headline[0], answer.headline[0]);
   headline.forEach(sentence => assert.ok(answer.headline.includes(sentence), sentence));
   const [headings, ...rows] = await rowsOf(page.locator('.opening table'));
-  answer.rows.forEach(({means}, i) => shows(rows[i][headings.indexOf('job delay')], means.mean_job_delay_seconds));
+  const rowOf = name => rows.find(([label]) => label.replace(/ \(.*\)| ?[^\w)]+$/g, '') === name);
+  answer.rows.forEach(({name, means}) => shows(rowOf(name)[headings.indexOf('job delay')], means.mean_job_delay_seconds));
   assert.equal(await page.locator('tr.advised').count(), answer.rows.filter(row => row.advised).length);
   // The columns of the details say in which order the page has the runs.
   const [[, ...names]] = await rowsOf(page.locator('table:has(caption:text-matches("^outcome"))'));

@@ -106,7 +106,7 @@ func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sente
 	}
 	if narrow.Flows > 0 {
 		gain := fmt.Sprintf("Topology pays on Ethernet with hashed routes: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays))
-		return append(answer.Reservation.Of(gain, "gangplan has only guessed that network."),
+		return append(answer.Reservation.Of(gain, "gangplan does not recommend topology, because it has only guessed that network."),
 			answer.Remedy.Of(fmt.Sprintf("If it is yours, give --set fabric.flows=%d.", narrow.Flows))...)
 	}
 	ratio := ratioText(narrow.Oversubscription)

@@ -37,6 +37,11 @@ func (r Result) decision() *Slide {
 	if s.Chart != nil {
 		words = append(words, s.Chart.Reservations()...)
 	}
+	if r.IsNewCluster {
+		words = append(words, "The jobs are made up.")
+	} else if r.schedule() != nil {
+		words = append(words, "The rate of growth is an assumption, and is not taken from the log.")
+	}
 	s.Title, s.Words, s.Foot = parts.Headline[0].Text, plots.JoinSentences(words...), plots.JoinSentences(append(premises, s.Foot)...)
 	return s
 }
@@ -106,6 +111,9 @@ func (r Result) onNetwork(parts *answer.Slide) string {
 	if r.Sweep == nil || !r.Sweep.ComparesPolicies() || !r.Sweep.ChoiceLeads() || r.Sweep.WithRole(sweep.NetworkRole) == nil {
 		return ""
 	}
+	if others := r.Sweep.Except(r.Sweep.WithRole(sweep.NetworkRole)...); len(others) > 1 { // the further answer may be on another axis
+		return ""
+	}
 	if further := lists.Find(parts.Lines, func(l *answer.Line) bool { return l.Role == answer.FurtherAnswer }); further != nil {
 		return further.Text
 	}
@@ -116,7 +124,11 @@ func (r Result) onNetwork(parts *answer.Slide) string {
 // Otherwise it returns "".
 func (r Result) onCause() string {
 	if r.causeLeads() && answer.RestLeads(r.Answer.Brief.Check) {
-		return "Look for what a log cannot show, such as limits, dependencies or nodes out of service."
+		var weeks history
+		if r.LookBack != nil {
+			weeks, _ = weeksOf(r.LookBack.WeeksOfAll)
+		}
+		return plots.JoinSentences(onLastWeek(weeks), "Look for what a log cannot show, such as limits, dependencies or nodes out of service.")
 	}
 	parts := answer.WaitingParts(r.Answer.Brief.Check)
 	acts := slices.Contains([]answer.Kind{answer.MakeChanges, answer.Buy, answer.ChangeAndBuy}, r.ruling().Kind)

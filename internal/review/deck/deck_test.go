@@ -369,3 +369,13 @@ func TestNamesStayTextInMarkdown(t *testing.T) {
 		t.Errorf("pictures = %v, want one to which this links:\n%s", pictures, document)
 	}
 }
+
+func TestTheTeamsSayWhyAPartlyUsedQuotaMakesJobsWait(t *testing.T) {
+	for peak, want := range map[float64]bool{48: true, 40: false} {
+		r := resultWithRows("plan", 2)
+		r.LookBack.Months[0].QuotaGPUs, r.LookBack.Months[0].PeakGPUs = new(48.0), &peak
+		if got := r.teams().Words; (got != "") != want {
+			t.Errorf("with a peak of %g GPUs, the slide says %q, want a sentence: %t", peak, got, want)
+		}
+	}
+}

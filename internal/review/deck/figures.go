@@ -44,7 +44,7 @@ func (r Result) Tiles() []figure.Tile {
 // logFigures are those of an answer that asks for the cause of the waiting.
 func logFigures(check *metrics.LogCheck) []figure.Tile {
 	wait, recorded, _ := waitsOfCheck(check)
-	tiles := []figure.Tile{tile(wait+" today", tableprint.Rounded(recorded), "as recorded in the log")}
+	tiles := []figure.Tile{tile(wait+" in the log", tableprint.Rounded(recorded), "over the whole period")}
 	if parts := answer.WaitingParts(check); parts != nil {
 		tiles = append(tiles, tile("share of the waiting", wholePercent(parts[0].Share), parts[0].Label))
 	}

@@ -62,6 +62,9 @@ func planFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 		today.Value, today.Note = tableprint.RoundedWait(p.WhatIf.Today.Wait), "without the what-if, on "+text.Count(p.WhatIf.Today.Nodes, "node")
 	case p.Today.Recorded != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Recorded), "as recorded on "+nodes
+		if p.Opening != nil && p.Opening.Scope.Period != nil { // single weeks of the log may be far from it
+			today.Label = wait + " of " + p.Opening.Scope.Period.JobsInWords()
+		}
 	case p.AsIs.At(p.Nodes.Today) != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.AsIs.At(p.Nodes.Today).Wait), "as simulated on "+nodes
 	case rentsAll && p.AsIs != nil: // the curve begins at one node

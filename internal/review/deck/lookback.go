@@ -186,7 +186,7 @@ func dayOf(date string) string {
 func (r Result) onGrowth() (words string) {
 	scope := r.Answer.Brief.Scope
 	if t := scope.Trend; t.IsRising() {
-		words = fmt.Sprintf("Demand rose from %s to %s GPUs in the last four weeks.", text.Number(t.Earlier, 0), text.Number(t.Recent, 0))
+		words = fmt.Sprintf("The mean demand was %s GPUs in the last four weeks, against %s before them.", text.Number(t.Recent, 0), text.Number(t.Earlier, 0))
 	}
 	if len(scope.Purchases) > 0 {
 		last := scope.Purchases[len(scope.Purchases)-1]
@@ -325,7 +325,20 @@ func (r Result) teams() *Slide {
 	if len(months) < len(all) {
 		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the last %d months.", len(months)))
 	}
-	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Chart: c, Foot: foot}
+	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Words: onPeaks(months, r.rowNoun()), Chart: c, Foot: foot}
+}
+
+// onPeaks explains how teams can wait for quotas that they use only in part. It is "" unless some team reached its quota.
+func onPeaks(months history, noun string) string {
+	reached := lists.Filter(slices.Concat(months...), func(r lookback.Row) bool {
+		return r.QuotaGPUs != nil && file.Or(r.PeakGPUs, 0) >= *r.QuotaGPUs
+	})
+	if reached == nil {
+		return ""
+	}
+	teams := lists.Distinct(lists.Map(reached, func(r lookback.Row) string { return r.Team }))
+	const format = "Jobs come in bursts. At their peaks, %s used a whole quota, so jobs can wait for a quota that is not full on average."
+	return fmt.Sprintf(format, text.Count(len(teams), noun))
 }
 
 // teamPanels has the share of the quota, the wait and the cost. The GPU-hours stand in for one that is unknown.
@@ -344,7 +357,7 @@ func teamPanels(months history, teams []string, currency string) (panels []figur
 		cost += " in " + currency
 	}
 
-	add("share of its quota used", figure.Axis{Format: plots.FormatPercent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, plots.FormatPercent)
+	add("mean share of its quota", figure.Axis{Format: plots.FormatPercent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, plots.FormatPercent)
 	hasQuotas := panels != nil
 	if !hasQuotas {
 		addHours()
@@ -419,7 +432,7 @@ func teamsTitleOf(months history, teams []string, noun string) string {
 
 	use := text.Number(longest.GPUHours, 0) + " GPU-hours"
 	if longest.ShareOfQuota != nil {
-		use = plots.FormatPercent(*longest.ShareOfQuota) + " of its quota"
+		use = plots.FormatPercent(*longest.ShareOfQuota) + " of its quota on average"
 	}
 	wait := file.Or(longest.WaitP95, 0)
 	waitedLonger := func(r lookback.Row) bool { return r.Period == longest.Period && file.Or(r.WaitP95, 0) > wait }

@@ -59,7 +59,9 @@ func Markdown(slides []*Slide, folder string) (document string, pictures []Pictu
 			items = append(items, item)
 		}
 		if s.Chart != nil && s.Table != nil {
-			items = append(items, lists.Map(s.Table.Rows, func(row []string) string { return "- " + escaped(plots.JoinSentences(row...)) })...)
+			items = append(items, lists.Map(s.Table.Rows, func(row []string) string {
+				return "- " + escaped(plots.JoinSentences(lists.Filter(row, func(cell string) bool { return cell != tableprint.None })...))
+			})...)
 		}
 		if items != nil {
 			blocks = append(blocks, strings.Join(items, "\n"))

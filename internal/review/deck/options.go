@@ -70,8 +70,16 @@ func (all Review) options(first *Slide) *Slide {
 	}
 
 	legend := lists.Filter(lead.Answer.ForSlides().Screen(answer.Page).Terms, func(term answer.Sentence) bool { return !term.IsDetail })
-	s.Terms = plots.JoinSentences(lists.Map(answer.Texts(legend), asSentence)...)
-	s.Words = lead.Answer.Brief.Target.String()
+	var words, terms []string
+	for _, entry := range legend {
+		if entry.Opens && lead.ruling().Kind == answer.Effect { // it says what the what-if changes
+			words = append(words, entry.Text)
+		} else {
+			terms = append(terms, asSentence(entry.Text))
+		}
+	}
+	s.Terms = plots.JoinSentences(terms...)
+	s.Words = plots.JoinSentences(append(words, lead.Answer.Brief.Target.String(), lead.Answer.ForSlides().Slide().Mismatch)...)
 	if lead.Answer.Brief.Schedule != nil {
 		s.Words = plots.JoinSentences(s.Words, "These options are for today's demand, without growth.")
 	}
@@ -197,5 +205,9 @@ func (r Result) sideEffects() *Slide {
 	if c == nil || c.LacksFinding && r.Sweep.WithRole(sweep.NetworkRole) == nil {
 		return nil
 	}
-	return &Slide{Kind: SideEffectsSlide, Title: c.Finding(), Chart: c, Foot: r.footOf(c)}
+	s := &Slide{Kind: SideEffectsSlide, Title: c.Finding(), Chart: c, Foot: r.footOf(c)}
+	if r.Sweep.WithRole(sweep.NetworkRole) != nil { // the chart has the slowdown, and its finding may be on another figure
+		s.Title, s.Terms = c.Title, meaningsOf(slowdown, uplinks)
+	}
+	return s
 }

@@ -28,6 +28,9 @@ func (r Result) trust() *Slide {
 	}
 	doubts := r.Answer.ForSlides().Doubts().Where(isOfAnswer) // the appendix has those on the other rows
 	s := &Slide{Kind: TrustSlide, Title: trustTitle(r.Answer), Chart: r.matchChart(), Foot: r.subject()}
+	if r.ruling().Kind == answer.CannotTell { // these are about a size, which the answer does not name
+		doubts = doubts.Without(notice.GroupsMiss, notice.FitsLoggedJobs)
+	}
 	if s.Chart != nil {
 		const meaning = "A replay simulates the logged jobs on today's cluster. The closer it comes to the log, the more you can trust its other figures."
 		s.Words = plots.JoinSentences(meaning, r.onPeriod())
@@ -37,7 +40,8 @@ func (r Result) trust() *Slide {
 		doubts = slices.Insert(doubts.Without(notice.NoRecord), 0, r.whyUnchecked())
 	}
 
-	s.Table = doubtsTable(doubts)
+	// A lesser caveat that nothing would settle stays in the appendix.
+	s.Table = doubtsTable(doubts.Where(func(n notice.Note) bool { return n.InHeadline() || n.Remedy != "" || settlements[n.Code] != "" }))
 	if s.Chart == nil && s.Table == nil {
 		return nil
 	}
@@ -134,6 +138,7 @@ var settlements = map[notice.Code]string{
 	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",
 	notice.MayPack:                  "Look at the scheduler's configuration.",
 	notice.FitsLoggedJobs:           "Plan again on the log of a busier month.",
+	notice.GroupsLose:               "Ask the owners of those jobs whether they can accept that.",
 	notice.GroupsMiss:               "Set a target for those jobs too.",
 	notice.NoRecord:                 "Export a log with start times.",
 	notice.ShortLog:                 "Export a longer log.",
@@ -168,6 +173,6 @@ func doubtsTable(doubts notice.List) *figure.Table {
 	for _, caveat := range plots.WithMarksOf(nil, lists.Map(ordered, notice.Note.ForPage)) {
 		t.Rows = append(t.Rows, []string{caveat})
 	}
-	addColumn(t, "what would settle it", lists.Map(ordered, settlementOf))
+	addColumn(t, "what would settle it", lists.Map(ordered, func(n notice.Note) string { return cmp.Or(settlementOf(n), tableprint.None) }))
 	return t
 }
