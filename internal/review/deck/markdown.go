@@ -86,7 +86,7 @@ func Markdown(slides []*Slide, folder string) (document string, pictures []Pictu
 // appendixBlocks writes a slide of the appendix as a table of one column, since pandoc gives all columns one width, and gives a list
 // very large type. Even the type of a table is larger than in the PDF, so a long table continues on further slides.
 func appendixBlocks(s *Slide) (blocks []string) {
-	const lettersOfLine, mostLines = 110, 12
+	const lettersOfLine, mostLines = 110, 14
 	heading, notes := "what the answer rests on", s.Table.Notes
 	if s.Kind == TermsSlide {
 		heading = "terms"
