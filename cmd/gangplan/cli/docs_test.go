@@ -33,7 +33,7 @@ func pages(t *testing.T) map[string]string {
 }
 
 // TestDocs runs every command of a console block and compares its output. It understands
-// `# exits with N` and continuation lines, but no pipe. An example is a whole output, or its first lines and a line "…". The commands
+// `# exits with N` and continuation lines, but no pipe. A line "…" stands for the start or the end of an output. The commands
 // of a page share a folder that has the repository's testdata and the files that the page says to save.
 // GANGPLAN_UPDATE=1 rewrites the blocks.
 func TestDocs(t *testing.T) {
@@ -139,10 +139,6 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	if args[0] != "gangplan" {
 		t.Fatalf("expected a gangplan command")
 	}
-	hasBrief := args[1] == "run" || args[1] == "sweep"
-	if filepath.Base(file) == "README.md" && hasBrief { // it shows what a terminal gets
-		args = append(args, "-o", briefFormat)
-	}
 	var out, errOut bytes.Buffer
 	if code := execute(context.Background(), args[1:], strings.NewReader(""), &out, &errOut); code != want {
 		t.Fatalf("exit code %d: %s", code, errOut.String())
@@ -157,17 +153,37 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	}
 }
 
-// shownPart cuts an output after as many lines as the block has, if that ends with an ellipsis.
+// shownPart returns the part of an output that the block shows. If the block begins with a line "…", that part begins at the
+// headline. If the block ends with a line "…", the part has as many paragraphs as the block, and as many lines of the last one.
+// Counting by paragraph keeps a table whole when the headline above it gains a line.
 func (b consoleBlock) shownPart(output string) string {
-	const ellipsis = "\n…"
-	want := strings.Trim(b.want, "\n")
-	if !strings.HasSuffix(want, ellipsis) {
+	want, beginsAtHeadline := strings.CutPrefix(strings.Trim(b.want, "\n"), "…\n")
+	if beginsAtHeadline {
+		output = "…\n" + fromHeadline(output)
+		want = "…\n" + want
+	}
+	want, isCut := strings.CutSuffix(want, "\n…")
+	if !isCut {
 		return output
 	}
 
-	lines := strings.Split(output, "\n")
-	shown := min(len(lines), strings.Count(want, "\n"))
-	return strings.Join(lines[:shown], "\n") + ellipsis
+	wanted, paragraphs := strings.Split(want, "\n\n"), strings.Split(output, "\n\n")
+	last := min(len(wanted), len(paragraphs)) - 1
+	lines := strings.Split(paragraphs[last], "\n")
+	shown := min(len(lines), strings.Count(wanted[len(wanted)-1], "\n")+1)
+	for shown < len(lines) && strings.HasPrefix(lines[shown-1], "> ") && !strings.HasSuffix(lines[shown-1], ".") {
+		shown++ // a sentence of the headline goes on
+	}
+	paragraphs[last] = strings.Join(lines[:shown], "\n")
+	return strings.Join(paragraphs[:last+1], "\n\n") + "\n…"
+}
+
+// fromHeadline drops the lines above the first one that begins with "> ". It returns an output without such a line whole.
+func fromHeadline(output string) string {
+	if _, rest, found := strings.Cut("\n"+output, "\n> "); found {
+		return "> " + rest
+	}
+	return output
 }
 
 // rewrite puts what the command prints into its block.

@@ -1,8 +1,10 @@
 package cli
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -35,6 +37,34 @@ func TestCommandsToPaste(t *testing.T) {
 		paste(t, all["../../../docs/guides/new-cluster.md"])
 		comparePicture(t, filepath.Join(checkout, "docs/loads.svg"), "loads.svg")
 	})
+}
+
+// The README's first screen shows the headline that its first command prints. GANGPLAN_UPDATE=1 rewrites that headline.
+func TestDocsFirstScreen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	file, err := filepath.Abs("../../../README.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	readme := textOf(t, file)
+	first := regexp.MustCompile("(?s)\ngo run ./cmd/gangplan ([^\n]+).*?```text\n(.*?)\n```").FindStringSubmatch(readme)
+	if first == nil {
+		t.Fatal("the README has no first command with a headline after it")
+	}
+	command, shown := first[1], first[2]
+
+	t.Chdir(scratchCheckout(t))
+	out, _ := gangplan(t, exitOK, words(command)...)
+	headline, _, _ := strings.Cut(fromHeadline(out), "\n\n")
+	switch {
+	case headline == shown:
+	case os.Getenv("GANGPLAN_UPDATE") != "":
+		write(t, file, strings.Replace(readme, shown, headline, 1))
+	default:
+		t.Errorf("the first command prints\n%s\nbut the README shows\n%s", headline, shown)
+	}
 }
 
 // paste runs the sh blocks of a page that call gangplan. A shell gets the lines before the first call.

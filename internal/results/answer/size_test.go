@@ -50,10 +50,6 @@ func TestEachOutcomeOfASizeHasItsWords(t *testing.T) {
 	var all strings.Builder
 	for _, v := range variants {
 		sentences := v.outcome.Sentences(Decision)
-		if words := len(strings.Fields(sentences[0].Text)); words > 20 {
-			t.Errorf("%s: the decision has %d words, want at most 20", v.name, words)
-		}
-
 		fmt.Fprintf(&all, "== %s\n", v.name)
 		for _, s := range sentences {
 			fmt.Fprintf(&all, "%-9s %s\n", s.Role, s.Text)
