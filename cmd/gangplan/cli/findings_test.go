@@ -354,7 +354,7 @@ var statedOtherwise = map[notice.Code]string{
 	"unknown-limits":        "you have not given their limits",
 	notice.QueuesPooled:     "you have not given their limits",
 	"quotas-must-grow":      "With the new nodes, raise the quota of a to 16 GPUs",
-	"waits-for-quota":       "jobs wait mostly for quota, so borrowing may save some of these nodes",
+	"waits-for-quota":       "jobs wait mostly for their team's quota, so you may need fewer nodes",
 }
 
 // statesNote looks for a note's fact or short text, however a format wraps and escapes it.

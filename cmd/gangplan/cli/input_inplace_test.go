@@ -283,7 +283,7 @@ func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
 
 	for flags, want := range map[string]bool{"": true, " --packing=false": false, " --packing": false} {
 		brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kube-scheduler"+flags)
-		if strings.Contains(brief, "! gangplan assumes that your scheduler spreads pods") != want {
+		if strings.Contains(brief, "This assumes that pods are spread today") != want {
 			t.Errorf("%q: %s", flags, brief)
 		}
 	}

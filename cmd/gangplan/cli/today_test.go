@@ -360,7 +360,7 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 	})
 }
 
-var worthOfAChange = regexp.MustCompile(`shorten the (delays|job delay) (?:(further than|at most as much as) (\d+)|as much as (?:(\d+) (?:to|or) )?(\d+))`)
+var worthOfAChange = regexp.MustCompile(`shorten the (delays|job delay) (?:(further than|no further than) (\d+)|as much as (?:(\d+) (?:to|or) )?(\d+))`)
 
 // worthsIn returns the bounds in nodes of the recommended changes in a sweep's brief, by the delay that they match.
 func worthsIn(brief string) map[string][2]float64 {
@@ -373,7 +373,7 @@ func worthsIn(brief string) map[string][2]float64 {
 		switch m[2] {
 		case "further than":
 			worths[m[1]] = [2]float64{number(3), math.Inf(1)}
-		case "at most as much as":
+		case "no further than":
 			worths[m[1]] = [2]float64{0, number(3)}
 		default:
 			worths[m[1]] = [2]float64{cmp.Or(number(4), number(5)), number(5)}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
@@ -69,6 +70,32 @@ func TestABriefNamesInferredQuotasOnce(t *testing.T) {
 		a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy."), Premises: premises}, Findings: findings}
 		if got := a.shortened().Brief.Premises; !slices.Equal(got, premises[:want]) {
 			t.Errorf("with the findings %v, the premises are %q", findings, got)
+		}
+	}
+}
+
+func TestOnlyTheFormatBriefLeavesOutBackground(t *testing.T) {
+	background := Sentence{Text: "pods are large"}.AsBackground()
+	a := &Answer{Brief: &Brief{Legend: []Sentence{background}, Assumed: []Sentence{background, {Text: "you run Kueue"}}, Demand: background}}
+
+	if b := a.shortened().Brief; len(b.Legend) != 0 || len(b.Assumed) != 1 || b.Demand.Text != "" {
+		t.Errorf("brief has legend %v, assumptions %v and demand %v, want only the assumption on Kueue", b.Legend, b.Assumed, b.Demand)
+	}
+	for name, whole := range map[string]*Answer{"table": a.lengthened(), "slides": a.ForSlides()} {
+		if b := whole.Brief; len(b.Legend) != 1 || len(b.Assumed) != 2 || b.Demand.Text == "" {
+			t.Errorf("%s has legend %v, assumptions %v and demand %v, want all of them", name, b.Legend, b.Assumed, b.Demand)
+		}
+	}
+}
+
+func TestABriefKeepsTheDoubtOnPackingUnlessItsHeadlineHasThatPremise(t *testing.T) {
+	for _, premises := range [][]string{nil, {metrics.PodsAreSpread}} {
+		a := &Answer{
+			Brief:    &Brief{Sentences: Decision.Of("Pack pods."), Premises: premises},
+			Findings: notice.Findings{notice.Fact{Code: notice.FactMayPack}.Note()},
+		}
+		if got, want := notice.List(a.shortened().Findings).Has(notice.MayPack), premises == nil; got != want {
+			t.Errorf("with the premises %q, the brief has the doubt = %v, want %v", premises, got, want)
 		}
 	}
 }

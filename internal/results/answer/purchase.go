@@ -123,9 +123,10 @@ const MinimumMark = " (the minimum)"
 // HeadroomMark ends that of the size with a share of headroom, such as "20%".
 func HeadroomMark(share string) string { return " (" + share + " headroom)" }
 
-// HeadroomLegend explains the size with a share of headroom.
-func HeadroomLegend(nodes int, share string) string {
-	return fmt.Sprintf("A cluster of %s has %s headroom, which means that it also meets the target with %[2]s more demand.", text.Count(nodes, "node"), share)
+// HeadroomLegend explains the size with a share of headroom in a table. Beside a column of chances, no label has that word.
+func HeadroomLegend(table BriefTable, nodes int, share string) Sentence {
+	words := fmt.Sprintf("A cluster of %s has %s headroom, which means that it also meets the target with %[2]s more demand.", text.Count(nodes, "node"), share)
+	return Sentence{Text: words, IsBackground: table.Has(ChanceColumn)}
 }
 
 // QuotasRiseLegend follows a table whose larger sizes were simulated with larger quotas.

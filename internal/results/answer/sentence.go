@@ -38,6 +38,9 @@ type Sentence struct {
 	// Row is the kind of row that has all that the sentence says, or PlainRow.
 	Row      RowKind
 	IsDetail bool // the format brief and the slides leave it out
+	// IsBackground says that an operator can decide without the sentence. The format brief leaves it out, but the slides keep it,
+	// since their audience cannot ask for -o table.
+	IsBackground bool
 
 	// Opens says that a terminal shows this entry of a legend above the headline, which already uses its words.
 	Opens bool
@@ -49,6 +52,12 @@ type Sentence struct {
 // Definition returns the entry of a legend that explains a term. of is the column with that heading, or "".
 func Definition(of ColumnID, term, meaning string) Sentence {
 	return Sentence{Text: text.Sentence(term + ": " + meaning), Of: of, term: term, meaning: meaning}
+}
+
+// AsBackground returns a copy that the format brief leaves out.
+func (s Sentence) AsBackground() Sentence {
+	s.IsBackground = true
+	return s
 }
 
 // in returns the words of the sentence for a medium.

@@ -61,6 +61,12 @@ func (s Statement) AsDetail() Statement {
 	return s
 }
 
+// AsBackground returns a copy whose sentences are all background.
+func (s Statement) AsBackground() Statement {
+	s.Sentences = lists.Map(s.Sentences, Sentence.AsBackground)
+	return s
+}
+
 func (s Statement) in(medium Medium) string { return strings.Join(wordsIn(medium, s.InOrder()), " ") }
 
 // MarshalText returns the words of a page, since a stored result is only shown as one.

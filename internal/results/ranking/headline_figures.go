@@ -31,10 +31,7 @@ func (w *headlineWriter) sideEffects() string {
 		clauses = append(clauses, fmt.Sprintf("the all-reduce slowdown %s", change))
 	}
 
-	if w.quoted.Name != "" { // which the second part has just named
-		return phrase("there, ", strings.Join(clauses, ", and "))
-	}
-	return strings.Join(clauses, ", and ")
+	return phrase(w.quoted.where(), strings.Join(clauses, ", and "))
 }
 
 // value quotes the figure of a row that has it, with some further words.

@@ -24,8 +24,8 @@ const (
 
 // columnDefinitions explains the columns of a table, apart from the delays.
 var columnDefinitions = []answer.Sentence{
-	answer.Definition(answer.WaitColumn, "p95 wait", "95% of the jobs start within this time"),
-	answer.Definition(answer.BusyColumn, "busy", "the share of the cluster's GPU time that jobs use"),
+	answer.Definition(answer.WaitColumn, "p95 wait", "95% of the jobs start within this time").AsBackground(),
+	answer.Definition(answer.BusyColumn, "busy", "the share of the cluster's GPU time that jobs use").AsBackground(),
 	answer.Definition(answer.UndoneColumn, "undone", "the GPU-hours of the jobs that never finish"),
 	answer.Definition(answer.IdleColumn, "idle", "GPU-hours that went unused although waiting jobs needed them"),
 	answer.Definition(answer.HeldColumn, "held", "the idle GPU-hours of jobs that had started only some pods"),

@@ -39,7 +39,8 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
 		isHashed := !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.setup().Flows == 0 })
-		clauses = append(clauses, uplinksClause(ratios[0], isHashed, rows[0].setup().GuessedFlows), answer.Sentence{Text: modelsBySize})
+		isGuessed := rows[0].setup().GuessedFlows
+		clauses = append(clauses, uplinksClause(ratios[0], isHashed, isGuessed), trafficClause(isGuessed))
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -75,7 +76,10 @@ func (c *Candidate) paysForCrossing() bool {
 	return c.setup().Oversubscription > 1 || c.setup().Flows > 0 || isSlowed
 }
 
-const modelsBySize = "gangplan guessed each job's network traffic from its size"
+// trafficClause names the guessed traffic. If the network itself is a guess, its own clause already puts the slowdowns in doubt.
+func trafficClause(networkIsGuessed bool) answer.Sentence {
+	return answer.Sentence{Text: "gangplan guessed each job's network traffic from its size", IsBackground: networkIsGuessed}
+}
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
 func guessedJobs(guesses *metrics.Guesses) (clauses []answer.Sentence) {
@@ -83,7 +87,7 @@ func guessedJobs(guesses *metrics.Guesses) (clauses []answer.Sentence) {
 		return nil
 	}
 	if guesses.WholeNodePods {
-		clauses = append(clauses, answer.Sentence{Text: "each job runs in as few pods as the nodes allow", Code: onWholeNodePods})
+		clauses = append(clauses, answer.Sentence{Text: "each job runs in as few pods as the nodes allow", Code: onWholeNodePods, IsBackground: true})
 	}
 	if guesses.WarmStart {
 		clauses = append(clauses, answer.Sentence{Text: "the cluster was already busy when the log began"})
@@ -124,7 +128,7 @@ func guessedFacts(setup *metrics.Setup) (clauses []answer.Sentence) {
 	clauses = slices.Concat(guessedHardware(guesses), guessedJobs(guesses))
 	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
 	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
-		clauses = append(clauses, answer.Sentence{Text: modelsBySize})
+		clauses = append(clauses, trafficClause(setup.GuessedFlows))
 	}
 	return clauses
 }

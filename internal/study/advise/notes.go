@@ -44,7 +44,14 @@ func (a *Answer) changeNotes() (notes notice.List) {
 			notes.Add(notice.Doubt(notice.ChangeRisk, "%s", r.Text).WithShort("%s", a.shortRisks()))
 		}
 		for _, caveat := range c.Caveats {
-			notes.Add(notice.Warning(notice.ChangeCaveat, "%s", caveat).WithShort("%s: %s", c.Name, caveat))
+			note := notice.Warning(notice.ChangeCaveat, "%s", caveat)
+			switch {
+			case caveat == levers.AssumedSpread && a.Made().MayPack: // the headline has that premise
+				note.Weight = notice.Background
+			case c.Name != "packing": // whose caveats name their subject
+				note = note.WithShort("On %s: %s", ranking.ChangeNoun(c.Name), caveat)
+			}
+			notes.Add(note)
 		}
 	}
 	if a.withholdsPatches {

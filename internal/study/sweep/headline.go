@@ -152,7 +152,10 @@ func (r briefing) addHeadline(b *answer.Brief) {
 		return
 	}
 
-	if slices.ContainsFunc(replies, func(own reply) bool { return slices.Contains(own.Premises, ranking.QuotasGrow) }) {
+	statesGrowth := func(own reply) bool {
+		return slices.Contains(own.Premises, ranking.QuotasGrow) && !r.onlyRetellsTable(own, replies[0])
+	}
+	if slices.ContainsFunc(replies, statesGrowth) {
 		b.Assumed = ranking.WithoutGrowingQuotas(b.Assumed)
 	}
 
@@ -189,10 +192,19 @@ func (r briefing) addHeadline(b *answer.Brief) {
 			later.Sentences = append(later.Sentences, answer.Reservation.Of(r.lengtheningSentence())...)
 		case isAdvice && r.weighsChangesAgainst(first):
 			later.Statement = answer.Statement{Sentences: []answer.Sentence{r.addChanges(b)}, Ruling: later.Ruling}
+		case r.onlyRetellsTable(later, first):
+			later.Statement = later.AsBackground()
 		}
 		also = append(also, later.Statement)
 	}
 	b.Also = slices.Concat(also, answer.Further(onQuotas...), b.Also)
+}
+
+// onlyRetellsTable reports whether a reply on the sizes, under a headline on a choice, only quotes the corrected waits that the table has.
+func (r briefing) onlyRetellsTable(own, first reply) bool {
+	quotesSizes := own.role == SizeRole && own.precedence == ofAxis && answer.Only(own.Sentences, answer.Reservation, answer.Likelihood) == nil
+	tableHasWaits := !r.hasGrid && r.realWait() != nil && !r.cannotTellSizes() && !answer.RestLeads(r.check())
+	return first.choice != nil && quotesSizes && tableHasWaits
 }
 
 // shownByGrid returns the sentences under Also that a reader can do without, since the grid has their figures or marks. Those
@@ -233,6 +245,10 @@ func (r briefing) addChanges(b *answer.Brief) answer.Sentence {
 			gain.Of = answer.WorkDelayColumn
 		}
 		return gain
+	}
+
+	if r.recommendsForBase() && !r.hasGrid && slices.Contains(r.briefRows(), r.changed(r.Base)) && d.After.JobSeconds <= d.Before.JobSeconds {
+		gain.Of = answer.WorkDelayColumn
 	}
 
 	d.Recommendation = new(*d.Recommendation)

@@ -49,12 +49,12 @@ scenario:
   policies: [gang, gang-topology]
 matrix: {%s}`, log, gang, axis))
 	results.Refusal = nil // two jobs stand for a whole log
-	return strings.ReplaceAll(written(t, results, "brief"), "> ", "")
+	return strings.ReplaceAll(written(t, results, "table"), "> ", "")
 }
 
 func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
 	const want = "This assumes that your jobs use the network as guessed."
-	_, worth, _ := strings.Cut(sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"), "8 more nodes would.")
+	_, worth, _ := strings.Cut(strings.Join(strings.Fields(sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]")), " "), "8 more nodes would.")
 	if !strings.Contains(worth, want) {
 		t.Errorf("after the worth comes %q, want its premise", worth)
 	}

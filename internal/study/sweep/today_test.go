@@ -19,7 +19,7 @@ func TestOneRowIsTodaysIfTheSchedulerIsAssumed(t *testing.T) {
 	if rows := lists.Filter(r.Setups, r.isTodaysRow); len(rows) != 1 || rows[0].Cells[0].Policy != "backfill" {
 		t.Errorf("%d rows are today's, want that of backfill alone", len(rows))
 	}
-	wantInBrief(t, strings.Join(answer.Texts(briefing{r}.assumedClauses()), "; "), "today's scheduler is backfill")
+	wantInBrief(t, strings.Join(answer.Texts(briefing{r}.assumedClauses()), "; "), "your cluster runs backfill today")
 }
 
 func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {

@@ -147,7 +147,7 @@ func (g *gain) shortens(delays string, worth Need) string {
 	if g.rival == "" {
 		return fmt.Sprintf("The recommended changes shorten the %s %s.", delays, worth.asAddedNodes())
 	}
-	return fmt.Sprintf("Compared with %s, %s shortens the %s %s.", g.rival, g.name, delays, worth.asAddedNodes())
+	return fmt.Sprintf("Moving from %s to %s shortens the %s %s.", g.rival, g.name, delays, worth.asAddedNodes())
 }
 
 // asAddedNodes compares a gain with a purchase, as in "as much as 5 or 6 more nodes would".
@@ -158,7 +158,7 @@ func (n Need) asAddedNodes() string {
 	case n.AtMost == 0:
 		return fmt.Sprintf("further than %s would", more(n.MoreThan))
 	case n.MoreThan == 0 || n.nodes != "":
-		return fmt.Sprintf("at most as much as %s would", cmp.Or(n.nodes, more(n.AtMost)))
+		return fmt.Sprintf("no further than %s would", cmp.Or(n.nodes, more(n.AtMost)))
 	case n.AtMost == n.MoreThan+1:
 		return fmt.Sprintf("as much as %s would", more(n.AtMost))
 	case n.AtMost == n.MoreThan+2:

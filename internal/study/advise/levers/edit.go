@@ -30,13 +30,14 @@ const (
 
 // An Edit is a candidate as it applies to one setup.
 type Edit struct {
-	Text        string    // an imperative sentence
-	Action      string    // the change in a few words, for a headline; may be empty
-	Caveat      string    // what the simulation cannot show about it; may be empty
-	Sets        []Setting // make the change in the scenario
-	Risks       []Risk    // of making the change on a real cluster
-	UndoRisks   []string  // sentences on the risks of taking it back
-	ChangesJobs bool      // the users must change their jobs, as well as the administrator a configuration
+	Text          string    // an imperative sentence
+	Action        string    // the change in a few words, for a headline; may be empty
+	Caveat        string    // what the simulation cannot show about it; may be empty
+	AssumesSpread bool      // it packs pods, and no dump shows that they are spread today
+	Sets          []Setting // make the change in the scenario
+	Risks         []Risk    // of making the change on a real cluster
+	UndoRisks     []string  // sentences on the risks of taking it back
+	ChangesJobs   bool      // the users must change their jobs, as well as the administrator a configuration
 
 	Lines     []Passage // tell an administrator how to make the change
 	UndoLines []Passage // and how to take it back

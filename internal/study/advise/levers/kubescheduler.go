@@ -65,9 +65,7 @@ func packWithKubeScheduler(s *Setup) *Edit {
 	// provider's lease, and replace the provider's scheduler if it ever got it.
 	const second = "packing-scheduler"
 	e.Caveat = "On managed Kubernetes, packing may need a second scheduler."
-	if s.Seen() == nil {
-		e.Caveat = AssumedSpread + " " + e.Caveat
-	}
+	e.AssumesSpread = s.Seen() == nil
 	e.write(SecondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
 		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
 		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+
@@ -80,5 +78,5 @@ func packWithKubeScheduler(s *Setup) *Edit {
 	return e
 }
 
-// AssumedSpread begins the caveat of packing if no dump shows the scheduler.
-const AssumedSpread = "Pods are assumed to be spread today, as they are by default."
+// AssumedSpread is the caveat of an Edit with AssumesSpread.
+const AssumedSpread = "gangplan assumes that your scheduler spreads pods today, as it does by default."

@@ -63,9 +63,7 @@ func packWithVolcano(s *Setup) *Edit {
 		return nil
 	}
 	e := &Edit{Text: packingText}
-	if s.Seen() == nil && s.Policy().Params["tiers"] == "" {
-		e.Caveat = AssumedSpread
-	}
+	e.AssumesSpread = s.Seen() == nil && s.Policy().Params["tiers"] == ""
 	do, undo := e.forVolcano()
 	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")
 	binpack := t.plugin("binpack")
