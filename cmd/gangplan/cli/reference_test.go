@@ -5,8 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -17,12 +19,13 @@ var escapeMarkdown = strings.NewReplacer("|", `\|`, "*", `\*`, "<", `\<`).Replac
 func TestPolicyReference(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("# Policies\n\n" + generatedNote + "\n" +
-		"A [scenario](scenario.md) selects policies and sets their parameters. `gangplan policies NAME` prints\n" +
-		"this list. To add your own, see [Write a policy](../guides/write-a-policy.md).\n\n")
+		"A policy is a scheduler with its settings. Choose one with `--policy`, or list several in a [scenario](scenario.md).\n" +
+		"`gangplan policies NAME` prints the parameters of one policy. To add your own, see [Write a policy](../guides/write-a-policy.md).\n\n")
 	var rows, titles []string
 	users, tables := map[string][]string{}, map[string]string{}
 	for _, d := range policies.All() {
-		fmt.Fprintf(&b, "- `%s`: %s\n", d.Name, escapeMarkdown(d.Doc))
+		names := lists.Filter(file.PolicyWords(), func(word string) bool { return file.PolicyName(word) == d.Name })
+		fmt.Fprintf(&b, "- `%s`: %s\n", strings.Join(names, "` or `"), escapeMarkdown(d.Doc))
 		for _, p := range d.Params {
 			row := fmt.Sprintf("|`%s`|%s|%s|\n", p.Name,
 				escapeMarkdown(strings.ReplaceAll(choices(&p), " | ", ", ")), escapeMarkdown(p.Doc))

@@ -48,7 +48,7 @@ WATCH is the output of these commands, all started before the jobs are submitted
   kubectl get nodes        --watch --output-watch-events -o json
 
 Use one file or several. Pipe through jq -c --unbuffered '{at: now} + .' for sub-second
-timestamps; see docs/guides/check-a-cluster.md. Job names must match the scenario's job ids.
+timestamps; see "Check gangplan against your cluster" in docs/validation.md. Job names must match the scenario's job ids.
 The simulation submits each job at its recorded time.
 
 Admission order, evictions and their reasons, requeue counts, peak bound pods, topology
