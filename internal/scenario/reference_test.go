@@ -28,10 +28,10 @@ const referenceDir = "../../docs/reference/"
 // TestReference compares the field reference and the JSON Schemas with the code.
 // GANGPLAN_UPDATE=1 rewrites them.
 func TestReference(t *testing.T) {
-	docs := readComments(t)
+	docs, study := readComments(t), reflect.TypeFor[matrix.Study]()
 	page := strings.NewReplacer(
-		"{{scenario}}", docs.markdown(reflect.TypeFor[file.File]()),
-		"{{study}}", docs.markdown(reflect.TypeFor[matrix.Study]()),
+		"{{scenario}}", docs.groupedMarkdown(),
+		"{{study}}", docs.markdown(study, structsUnder(study, nil)),
 	).Replace(readText(t, "testdata/reference.md.tmpl"))
 	for name, want := range map[string]string{
 		"scenario.md":          page,
@@ -157,11 +157,11 @@ var describedElsewhere = map[reflect.Type]string{
 	reflect.TypeFor[file.Seen]():      inSchema,
 	reflect.TypeFor[file.SlurmSeen](): inSchema,
 	reflect.TypeFor[file.Match]():     inSchema,
-	reflect.TypeFor[file.Timing]():    "The page on the [control plane](../concepts/control-plane.md#latencies) has each field with its value.",
+	reflect.TypeFor[file.Timing]():    "The page on [latencies](latencies.md) has each field with its value.",
 }
 
-func TestThePageOnTheControlPlaneHasEveryLatency(t *testing.T) {
-	page := readText(t, "../../docs/concepts/control-plane.md")
+func TestThePageOnLatenciesHasEveryField(t *testing.T) {
+	page := readText(t, referenceDir+"latencies.md")
 	for _, f := range file.SchemaOf(reflect.TypeFor[file.Timing]()).Fields {
 		if !regexp.MustCompile("[`{]" + f.Name + `\b`).MatchString(page) {
 			t.Errorf("the page lacks timing.%s", f.Name)
@@ -169,9 +169,12 @@ func TestThePageOnTheControlPlaneHasEveryLatency(t *testing.T) {
 	}
 }
 
-func (c comments) markdown(root reflect.Type) string {
+const fieldsHeader = "\n|Field|Type|Default|Meaning|\n|---|---|---|---|\n"
+
+// markdown returns a table for each of some types. All but the root get a heading.
+func (c comments) markdown(root reflect.Type, types []reflect.Type) string {
 	var b strings.Builder
-	for _, t := range structsUnder(root, nil) {
+	for _, t := range types {
 		isPartOfSeen := strings.HasPrefix(t.Name(), "Seen") && t != reflect.TypeFor[file.Seen]()
 		if isPartOfSeen {
 			continue
@@ -183,7 +186,7 @@ func (c comments) markdown(root reflect.Type) string {
 			b.WriteString(sentence + "\n")
 			continue
 		}
-		b.WriteString("\n|Field|Type|Default|Meaning|\n|---|---|---|---|\n")
+		b.WriteString(fieldsHeader)
 		s := file.SchemaOf(t)
 		for _, f := range s.Fields {
 			if len(f.Index) == 1 {

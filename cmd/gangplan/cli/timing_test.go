@@ -18,7 +18,7 @@ var timingRow = regexp.MustCompile("(?m)^\\| (`[^|]*`) \\| ([^|]*) \\| [^|]+ \\|
 // timingFields returns the documented fields as YAML overrides.
 func timingFields(t *testing.T) (fields []string) {
 	t.Helper()
-	text, err := os.ReadFile("../../../docs/concepts/control-plane.md")
+	text, err := os.ReadFile("../../../docs/reference/latencies.md")
 	if err != nil {
 		t.Fatal(err)
 	}

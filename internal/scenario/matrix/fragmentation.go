@@ -15,7 +15,7 @@ import (
 const FragmentationKind = "FragmentationStudy"
 
 // Fragmentation is a fragmentation study, which runs every combination of workload, scorer and
-// seed. See docs/concepts/fragmentation.md.
+// seed. See docs/concepts/kube-scheduler.md.
 type Fragmentation struct {
 	APIVersion string   `yaml:"apiVersion,required"`
 	Kind       string   `yaml:"kind,required"`

@@ -61,7 +61,7 @@ func newObserver(cfg *sim.Config, queued bool) *observer {
 }
 
 // The engine has no transition for these control-plane steps. They are placed at a fraction of the
-// enclosing delay, from the medians in docs/concepts/control-plane.md.
+// enclosing delay, from the medians in docs/reference/latencies.md.
 const (
 	suspendedOfStop    = 12.0 / 66
 	completeOfFinished = 1012.0 / 1027
