@@ -107,7 +107,11 @@ func (d docTable) String() string {
 	for _, r := range d {
 		name := r.name
 		for _, v := range r.variants {
-			name = strings.Replace(name, "%s", "{"+strings.Join(v, ",")+"}", 1)
+			part := strings.Join(v, ",")
+			if len(v) > 1 {
+				part = "{" + part + "}"
+			}
+			name = strings.Replace(name, "%s", part, 1)
 		}
 		fmt.Fprintf(&b, "|`%s`|%s|%s|\n", name, r.attributes, r.doc)
 	}
