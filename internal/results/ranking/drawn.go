@@ -45,11 +45,6 @@ func Choice(f *Finding) *Candidate {
 	return f.headline.Choice()
 }
 
-// KeepsStartingRow reports whether a comparison advises the row that the site most likely has, and so leaves it nothing to gain.
-func KeepsStartingRow(f *Finding) bool {
-	return Choice(f) != nil && f.headline.advisedRow() == f.headline.contest.startingRow()
-}
-
 // ClosestToLog returns the row of a comparison whose replay matches the log, if the site's scheduler is not known. It may be nil.
 func ClosestToLog(f *Finding) *Candidate {
 	if !f.offersChoice() || f.headline.contest.closest == NoRow {

@@ -46,17 +46,6 @@ func TestTheRowThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
 	}
 }
 
-func TestOnlyAComparisonThatAdvisesTheSitesOwnRowKeepsIt(t *testing.T) {
-	for scheduler, want := range map[string]bool{"best": true, "near": false} {
-		rows := []*Candidate{replayedRow("per-pod", 50), replayedRow("near", 20), replayedRow("best", 10)}
-		rows[0].Runs[0].Setup.Check = &metrics.LogCheck{Match: "good", Scheduler: scheduler}
-
-		if got := KeepsStartingRow(rankRows(rows...)); got != want {
-			t.Errorf("the log matches %s: KeepsStartingRow = %t, want %t", scheduler, got, want)
-		}
-	}
-}
-
 func TestARowThatIgnoresTheQuotasIsNotTheNextBestOfAPair(t *testing.T) {
 	for _, c := range []struct {
 		ignores []string

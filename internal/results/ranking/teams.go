@@ -169,12 +169,6 @@ func (s teamsOfSide) candidate(name string) *Candidate {
 	return c
 }
 
-// IsLevel reports whether the table of teams has a team that neither gains nor loses.
-func (e *Effect) IsLevel(team string) bool {
-	isLevel := func(c answer.TeamChange) bool { return c.Team == team && c.Outcome == answer.IsLevel }
-	return e.teams != nil && slices.ContainsFunc(e.teams.Changes, isLevel)
-}
-
 // A TeamLoss is a team's row of the table of teams, as the key losers of an effect has it.
 type TeamLoss struct {
 	Team string `json:"team"`

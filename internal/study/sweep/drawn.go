@@ -18,16 +18,6 @@ import (
 // TargetLevel is the name that Level gives a target.
 const TargetLevel = "target"
 
-// BoundOf returns the value of the first target on a metric, in the metric's unit. It is 0 without one.
-func (sp *Space) BoundOf(metric string) float64 {
-	for _, t := range sp.targets {
-		if t.Metric == metric && t.Of == "" {
-			return t.Value
-		}
-	}
-	return 0
-}
-
 // ChangedName is that of the setups that are IsRecommended.
 func (sp *Space) ChangedName() string {
 	return ranking.SetupName(sp.recommendation().Policy, sp.recommendation().Changes)
