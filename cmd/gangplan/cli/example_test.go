@@ -41,6 +41,6 @@ func ExampleRun() {
 	}
 	// Output:
 	// effect
-	// Kueue (what-if): p95 wait of 30 hours
-	// Kueue (today): p95 wait of 17 hours
+	// what-if: p95 wait of 30 hours
+	// today: p95 wait of 17 hours
 }

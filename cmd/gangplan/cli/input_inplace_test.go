@@ -34,7 +34,7 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
-		{"--policy kueue --quotas none", "Inferred: The scheduler seems to pack pods", "ack pods onto|ack jobs|Advised"},
+		{"--policy kueue --quotas none", "Inferred: The scheduler seems to pack pods", "> Pack |and pack |ack jobs|Advised"},
 		{"--policy backfill --quotas a=2,b=30", "Inferred: The teams seem to borrow", "et the queues|borrowing[^,]|Advised"},
 	} {
 		for _, command := range commands {
@@ -161,7 +161,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 	const site = " log.csv --nodes 4x8 --policy backfill"
 	for _, command := range []string{"run", "run --quotas h100=8,v100=24", "advise", "plan --target p95<=1h"} {
 		brief := oneLineBrief(t, command+site)
-		if !strings.Contains(brief, "h100=1,v100=3") || strings.Contains(brief, "borrow") {
+		if !strings.Contains(brief, "h100=1 and v100=3") || strings.Contains(brief, "borrow") {
 			t.Errorf("%s: %s", command, brief)
 		}
 		if strings.HasPrefix(command, "plan") && !strings.Contains(brief, "Buy 1 node of h100") {

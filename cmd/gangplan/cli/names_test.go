@@ -109,6 +109,6 @@ func TestQuotasAreInferredAndPrintedForQueuesOfAnyName(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", strings.ReplaceAll(log, ",llm", `,"llm, EU"`))
 
-	const found = `--quotas '"llm, EU"=48,speech=16,vision=32'`
+	const found = `quotas seem to be "llm, EU"=48, speech=16`
 	expectCommand(t, "run jobs.csv --nodes 3x4x8 --policy kueue -o brief", exitOK, found)
 }

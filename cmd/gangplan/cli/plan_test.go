@@ -167,7 +167,7 @@ func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
 	}
 	inRecordedLogs(t)
 	brief, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
-	if strings.Contains(headline, "starts empty") || !strings.Contains(brief, "blue=16,red=16") {
+	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "blue=16 and red=16") {
 		t.Error(headline)
 	}
 	_, headline = briefOf(t, "plan holds.csv.gz --nodes 12x8")

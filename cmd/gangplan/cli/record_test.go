@@ -81,7 +81,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if f.Match != record.Good || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) {
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "if your quotas are blue=16, red=16", "20% headroom")
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "that your quotas are blue=16, red=16", "20% headroom")
 
 	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml --out advice")
 	if len(a.Changes) == 0 || a.Changes[0].Name != "borrowing" || a.Limits != "" {
@@ -95,7 +95,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if recorded := f.Record.Recorded["wait.p95_seconds"]; corrected > 0.9*recorded || math.Abs(corrected-raw) > 0.1*recorded {
 		t.Errorf("recorded %v, with the advice %v, corrected %v", recorded, raw, corrected)
 	}
-	wantHeadline(t, f.Sentences[:1], "With the advised changes, buy no nodes")
+	wantHeadline(t, f.Sentences[:1], "With the recommended changes, buy no nodes")
 	expectCommand(t, "backtest -f advice/scenario.yaml", exitUsage, "advised changes")
 
 	// Without a backtest, size chooses the start itself.
@@ -347,7 +347,7 @@ func TestSizeNamesNoPurchaseUnderUnknownLimits(t *testing.T) {
 	inRecordedLogs(t)
 	brief, headline := briefOf(t, "size queues.csv.gz --nodes 9x8 --policy backfill --vary nodes=9,10 --target p95<=30m")
 	wantHeadline(t, []string{headline}, "cannot tell what to buy", "If the queues share one pool, today's cluster meets the target")
-	if strings.Contains(brief, "headroom") || strings.Count(brief, "--quotas none") != 1 {
+	if strings.Contains(brief, "headroom") || strings.Count(brief, "NAME=GPUS,NAME=GPUS") != 1 {
 		t.Error(brief)
 	}
 }
