@@ -150,7 +150,7 @@ func TestBadFailuresAndEvents(t *testing.T) {
 func TestWhatFailuresAndEventsSay(t *testing.T) {
 	const log = "node,start,end\nhost-1,1h,2h\n"
 	for fields, want := range map[string]string{
-		"failures: {meanUptime: 240d, meanRepair: 2d}":                               "real failures cluster",
+		"failures: {meanUptime: 240d, meanRepair: 2d}":                               "real nodes often fail together",
 		"failures: {trace: log, resample: 1d}":                                       "a seed is one draw",
 		"scale: {cluster: 2}\nevents: [{at: 1d, do: add, domain: rack-1}]":           "not to the copies",
 		"failures: {trace: log}":                                                     "guessed: log covers 4 nodes",

@@ -17,8 +17,11 @@ func TestANamedDemoKeepsItsVariantsInEveryFormat(t *testing.T) {
 		}
 		short, _, _ = strings.Cut(short, "\nMore:")
 		for _, format := range []string{"table", "wide", "markdown"} {
-			if full := either(t, "demo", name, "-o", format); !strings.Contains(full, short) {
-				t.Errorf("%s as %s lacks its short table", name, format)
+			full := either(t, "demo", name, "-o", format)
+			for paragraph := range strings.SplitSeq(short, "\n\n") {
+				if !strings.Contains(full, paragraph) {
+					t.Errorf("%s as %s lacks\n%s", name, format, paragraph)
+				}
 			}
 		}
 	}

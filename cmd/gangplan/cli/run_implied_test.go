@@ -27,7 +27,7 @@ func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
 		t.Error("a page changes the JSON")
 	}
 	for _, page := range []string{"seen.html", "piped.html"} {
-		if !strings.Contains(html.UnescapeString(textOf(t, page)), "and topology") {
+		if !strings.Contains(html.UnescapeString(textOf(t, page)), "the pods of a job are placed close together") {
 			t.Errorf("%s lacks the steps", page)
 		}
 	}
