@@ -166,7 +166,7 @@ func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inRecordedLogs(t)
-	brief, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
+	_, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
 	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "blue=16 and red=16") {
 		t.Error(headline)
 	}
