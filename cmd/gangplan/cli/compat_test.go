@@ -216,15 +216,16 @@ var (
 	pageMarkup = regexp.MustCompile(`(?s)<style.*?</style>|<svg.*?</svg>|<[^>]*>`)
 	pageFigure = regexp.MustCompile(`\d+([.,]\d+)*[%a-z]?`)
 	// inDays matches a length such as 8.0d, which a subject now writes as 8 days.
-	inDays = regexp.MustCompile(`(\d)(?:\.0d\b| days)`)
+	inDays = regexp.MustCompile(`(\d)\.0d\b|over ([\d.]+) days`)
 	// notShown matches an option's share of the nodes, which is now their number, and the size for a shifted demand. It also matches
-	// a target of 2.0h, which now reads 2h, and the cost of a row that buys nothing, which is now blank.
-	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>`)
+	// a target of 2.0h, which now reads 2h, and the cost of a row that buys nothing, which is now blank. A page names
+	// Kueue's timeout only if the plan simulates Kueue.
+	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>|30m \(waitForPodsReady\)`)
 )
 
 func figuresOfPage(page string) []string {
 	words := html.UnescapeString(pageMarkup.ReplaceAllString(page, " "))
-	return pageFigure.FindAllString(inDays.ReplaceAllString(words, "${1}d"), -1)
+	return pageFigure.FindAllString(inDays.ReplaceAllString(words, "${1}${2}d"), -1)
 }
 
 // expectFiguresOfPage checks that today's page of a plan has each figure of its stored one.
