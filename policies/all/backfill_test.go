@@ -123,7 +123,7 @@ func TestBackfillPlansWithRequestedTimes(t *testing.T) {
 	run(t, cfg, "backfill", nil).wantStarts(t, 0, 100, 110)
 	run(t, cfg, "backfill", params{"defaultTime": "1m"}).wantStarts(t, 0, 100, 2)
 	d, _ := policies.Lookup("backfill")
-	want := []string{"b: assumes a requested time of 1d (defaultTime) for 1 job, as none is given"}
+	want := []string{"b: gangplan assumes a requested time limit of 1d (defaultTime) for 1 job, because your input gives none"}
 	if got := d.TypedNotes("b", nil, cfg).Strings(); !slices.Equal(got, want) {
 		t.Errorf("notes %q", got)
 	}

@@ -130,7 +130,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run " + gridlock + " --out locked", []string{"against 68.0 under kube-scheduler", "Under kube-scheduler, there is a deadlock"}},
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
 		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "poor; the"}},
-		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
+		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"used more than the cluster's 8 GPUs"}},
 		{"compare locked/gang locked/per-pod", []string{"Use Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"With 0.5 times the load", "overloaded with today's load"}},

@@ -83,7 +83,7 @@ func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
 	for line, want := range map[string]string{
 		"compare a b": "differ only in their seeds",
 		"sweep -f s.yaml --set workload.trace.window.from=30m --vary workload.start=empty,warm --plots=false --out start": "with start=empty and",
-		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3 --plots=false --out some": "No ranking includes cluster=1",
+		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3 --plots=false --out some": "gangplan does not rank cluster=1",
 		"sweep -f s.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2 --plots=false --out sweep":  "users who react",
 	} {
 		if headline := headlineFor(t, line); !strings.Contains(headline, want) {
@@ -121,7 +121,7 @@ func TestAHeadlineSaysOnceThatSpeedsAreMissing(t *testing.T) {
 		"sweep -f s.yaml --vary cluster.synthetic.gpuModel=a100,h100 --plots=false --out sweep", "report sweep",
 		"compare sweep/gpuModel=a100 sweep/gpuModel=h100",
 	} {
-		if headline := headlineFor(t, line); strings.Count(headline, "are assumed to run") != 1 {
+		if headline := headlineFor(t, line); strings.Count(headline, "assumes that jobs run") != 1 {
 			t.Errorf("%s: %s", line, headline)
 		}
 	}

@@ -26,8 +26,6 @@ var knownSearches = map[string]string{
 	`"{{if .HasAvailableLocalFlags}}"`: "it is a part of cobra's template",
 	`"{{if .HasHelpSubCommands}}"`:     "likewise",
 	`"font-family:Liberation Sans;font-variant:normal;"`: "it is a style in gonum's SVG",
-	`"'s quota"`: "a chart only adds the unit to the title of that axis",
-	`"under "`:   "a chart only shortens the name of a row",
 }
 
 // wordBesideBlank tells a phrase from a name, a path or punctuation.

@@ -22,6 +22,15 @@ const (
 type Printer struct {
 	W   io.Writer
 	Err error
+	// Width narrows the sentences to fewer columns than TerminalWidth. It may be 0.
+	Width int
+}
+
+func (p *Printer) mostColumns() int {
+	if p.Width > 0 {
+		return min(p.Width, TerminalWidth)
+	}
+	return TerminalWidth
 }
 
 // Columns writes indented, left-aligned rows of equal length and wraps long cells.

@@ -51,18 +51,18 @@ func IsTerminal(out io.Writer) bool {
 // narrowestTerminal leaves room for words after the longest indent. A terminal of unknown size reports 0.
 const narrowestTerminal = 60
 
-// TextWidth returns the number of columns at which sentences wrap. It is TerminalWidth, unless W is a narrower terminal.
+// TextWidth returns the number of columns at which sentences wrap. It is TerminalWidth, unless Width or the terminal is narrower.
 func (p *Printer) TextWidth() int {
 	f, isFile := p.W.(*os.File)
 	if !isFile || !IsTerminal(f) {
-		return TerminalWidth
+		return p.mostColumns()
 	}
 
 	columns, _, err := term.GetSize(int(f.Fd()))
 	if err != nil || columns < narrowestTerminal {
-		return TerminalWidth
+		return p.mostColumns()
 	}
-	return min(columns, TerminalWidth)
+	return min(columns, p.mostColumns())
 }
 
 func takesEscapeCodes(out io.Writer) bool {

@@ -22,6 +22,27 @@ type Grid struct {
 	// if no cell is flagged.
 	FlaggedBy notice.List
 	Unflagged *Grid
+	// WithoutFlags has each note of FlaggedBy as it reads where no cell has a mark.
+	WithoutFlags notice.List
+}
+
+// CitesFlags reports whether a caveat of a page points to the marked cells. g may be nil.
+func (g *Grid) CitesFlags(caveat string) bool { return g.flaggingNote(caveat) >= 0 }
+
+// CaveatWithoutFlags returns a caveat of a page as it reads where no cell has a mark. g may be nil.
+func (g *Grid) CaveatWithoutFlags(caveat string) string {
+	if at := g.flaggingNote(caveat); at >= 0 {
+		return g.WithoutFlags[at].ForPage()
+	}
+	return caveat
+}
+
+// flaggingNote returns the position in FlaggedBy of the note that a caveat words, or -1.
+func (g *Grid) flaggingNote(caveat string) int {
+	if g == nil {
+		return -1
+	}
+	return slices.IndexFunc(g.FlaggedBy, func(n notice.Note) bool { return n.ForPage() == caveat })
 }
 
 // A GridRow has a label for each of the RowAxes, and a cell for each of the Columns.

@@ -76,3 +76,22 @@ func TestABriefHasTheWeeksOnlyIfTheyDifferMuch(t *testing.T) {
 		}
 	}
 }
+
+func TestABriefDoubtsItsRankingOnlyAfterAPoorMatch(t *testing.T) {
+	for match, want := range map[string]bool{metrics.PoorMatch: true, goodMatch: false} {
+		table := BriefTable{Headings: []string{""}, Columns: []Column{{ID: WorkDelayColumn}}, Rows: []Row{{}, {Advised: true}}}
+		a := &Answer{Brief: &Brief{Sentences: Decision.Of("Use b."), Table: table, Check: &metrics.LogCheck{Match: match}}}
+		if got := a.headlineDoubtsRanking(briefText); got != want {
+			t.Errorf("after the match %q, the headline doubts the ranking = %v, want %v", match, got, want)
+		}
+	}
+}
+
+func TestAMatchKnowsWhetherItsSchedulerHasARow(t *testing.T) {
+	b := &Brief{Rows: []Row{{Policy: "per-pod"}, {Policy: "gang"}}}
+	for scheduler, want := range map[string]bool{"backfill": true, "Kueue": false, "gang": false, "": false} {
+		if got := b.lacksRowOf(scheduler); got != want {
+			t.Errorf("lacksRowOf(%q) = %v, want %v", scheduler, got, want)
+		}
+	}
+}

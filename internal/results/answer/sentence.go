@@ -46,7 +46,7 @@ type Sentence struct {
 	Opens bool
 	// term and meaning are the parts of a Definition, which a terminal sets in two columns. They are "" in any other sentence.
 	term, meaning string
-	clause        string // of which NewStatement has made the Text, or ""
+	clause        string // of which OfClause has made the Text, or ""
 }
 
 // Definition returns the entry of a legend that explains a term. of is the column with that heading, or "".
@@ -127,6 +127,11 @@ func (r Role) Of(texts ...string) (sentences []Sentence) {
 		}
 	}
 	return sentences
+}
+
+// OfClause makes a sentence with the role. It keeps the clause, so that a what-if can precede a name without changing its spelling.
+func (r Role) OfClause(clause string) []Sentence {
+	return []Sentence{{Role: r, Text: text.Sentence(clause), clause: clause}}
 }
 
 // qualifies reports whether a title would mislead without the sentences that have the role.

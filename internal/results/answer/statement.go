@@ -19,8 +19,7 @@ type Statement struct {
 // NewStatement makes sentences of a decision and its figures, which are clauses. It skips the figures that are "".
 func NewStatement(premises []string, decision string, figures ...string) Statement {
 	given := lists.Filter(figures, func(clause string) bool { return clause != "" })
-	sentences := slices.Concat(Decision.Of(text.Sentence(decision)), Figures.Of(lists.Map(given, text.Sentence)...))
-	sentences[0].clause = decision
+	sentences := slices.Concat(Decision.OfClause(decision), Figures.Of(lists.Map(given, text.Sentence)...))
 	return Statement{Sentences: sentences, Premises: premises}
 }
 

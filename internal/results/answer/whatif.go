@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // mostNamedChanges keeps a headline short enough for a title.
@@ -39,15 +40,18 @@ func (w WhatIf) begin(sentences []Sentence) []Sentence {
 	return append([]Sentence{title}, sentences[1:]...)
 }
 
-// continuing returns the Text without the capital letter that text.Sentence has given it. A sentence that has kept its clause may
-// begin with a name, and any other must begin with an ordinary word or an abbreviation.
+// continuing returns the Text without the capital letter that text.Sentence has given it. A sentence that has kept its clause needs
+// no guess. Any other keeps its capital if it begins with a scheduler, an abbreviation or a name such as A100.
 func (s Sentence) continuing() string {
-	letters := []rune(s.Text)
-	switch {
-	case s.clause != "" && text.Sentence(s.clause) == s.Text:
+	if s.clause != "" && text.Sentence(s.clause) == s.Text {
 		return s.clause[:1] + s.Text[1:]
-	case len(letters) > 1 && (unicode.IsLower(letters[1]) || letters[1] == ' '):
-		return strings.ToLower(string(letters[0])) + string(letters[1:])
 	}
-	return s.Text
+
+	first, _, _ := strings.Cut(s.Text, " ")
+	first = strings.TrimSuffix(strings.TrimRight(first, ",:."), "'s")
+	letters := []rune(first)
+	if len(letters) == 0 || metrics.NamesScheduler(first) || slices.ContainsFunc(letters[1:], func(r rune) bool { return unicode.IsUpper(r) || unicode.IsDigit(r) }) {
+		return s.Text
+	}
+	return strings.ToLower(first) + s.Text[len(first):]
 }

@@ -48,3 +48,17 @@ func TestOnlyAnswersThatRestOnTheRowsNameTheWhatIf(t *testing.T) {
 		}
 	}
 }
+
+func TestAWhatIfKeepsTheCapitalOfAName(t *testing.T) {
+	for sentence, want := range map[string]string{
+		"Kueue needs 4 nodes.":   "Given growth, Kueue needs 4 nodes.",
+		"YuniKorn's delay wins.": "Given growth, YuniKorn's delay wins.",
+		"A100 nodes are short.":  "Given growth, A100 nodes are short.",
+		"A job waits.":           "Given growth, a job waits.",
+		"Today's nodes suffice.": "Given growth, today's nodes suffice.",
+	} {
+		if got := (Statement{Sentences: Decision.Of(sentence), WhatIf: WhatIf{Changes: []string{"growth"}}}).String(); got != want {
+			t.Errorf("statement = %q, want %q", got, want)
+		}
+	}
+}

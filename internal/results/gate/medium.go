@@ -88,8 +88,17 @@ func (t terminal) legend(terms []term) {
 func (t terminal) table(g *tableprint.Grid) {
 	if len(g.Rows) > 0 {
 		t.out.Printf("\n")
-		t.out.Fitted(g)
+		t.fitted(g)
 	}
+}
+
+// fitted wraps the headings of a table that is wider than the screen.
+func (t terminal) fitted(g *tableprint.Grid) {
+	if tableprint.Width(g.Header, g.Rows) > t.width() {
+		t.out.Lines(tableprint.Compact(g, t.width()))
+		return
+	}
+	t.out.Fitted(g)
 }
 
 // comment is Markdown for a pull request.

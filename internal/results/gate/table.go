@@ -9,8 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -46,9 +48,10 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 		g.writeReview(terminal{out}, o)
 		return
 	}
+	out.Width = answer.ScreenWidth
 	out.Heading(g.title())
 	if overview := g.overview(g.inOrder()); overview.Rows != nil {
-		out.Fitted(overview)
+		terminal{out}.fitted(overview)
 		out.Printf("\n")
 	}
 	out.Notices(g.notices())
@@ -69,11 +72,10 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 	}
 	g.writeOutages(terminal{out}, o)
 	verdict, purpose := g.verdict()
-	if purpose == "" {
-		out.Printf("%s\n", verdict)
-		return
+	out.Lines(tableprint.Plain.Lines(tableprint.Hang("", "  ", verdict, out.TextWidth())...))
+	if purpose != "" {
+		out.Printf("Next:  %s:\n       %s\n", strings.TrimSuffix(text.Sentence(purpose), "."), g.UpdateCommand())
 	}
-	out.Printf("%s\nNext:  %s:\n       %s\n", verdict, strings.TrimSuffix(text.Sentence(purpose), "."), g.UpdateCommand())
 }
 
 func (g *Report) title() string {
@@ -225,7 +227,7 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 	p.Outcome.write(terminal{out}, o)
 	shown, more := p.shown(o, g.Updated)
 	if len(shown) > 0 {
-		out.Table(g.header(shown), g.lines(shown))
+		writeMetrics(out, g.header(shown), g.lines(shown))
 	}
 	if more > 0 {
 		out.Printf("  and %s more: --verbose\n", text.Number(float64(more), 0))
@@ -234,6 +236,17 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 		p.Parting.write(out)
 	}
 	out.Printf("\n")
+}
+
+// writeMetrics gives up the indent of the rows if they do not fit, since the name of a metric cannot be wrapped.
+func writeMetrics(out *tableprint.Printer, header []string, lines []tableprint.Line) {
+	rows := lists.Map(lines, func(l tableprint.Line) []string { return l.Row(len(header)) })
+	if tableprint.Width(header, rows) > out.TextWidth() {
+		for i := range lines {
+			lines[i].Label = strings.TrimLeft(lines[i].Label, " ")
+		}
+	}
+	out.Table(header, lines)
 }
 
 // showsParting leaves the first difference out where the outcome decides, since any edit has one.

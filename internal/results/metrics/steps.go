@@ -106,6 +106,8 @@ type MoreNodes struct {
 
 	// CannotTell is a clause on why the log supports no purchase, or "". No answer names the gain then.
 	CannotTell string `json:"cannot_tell_because,omitempty"`
+	// LogExceedsCluster says that this is the reason, which a caveat gives in full.
+	LogExceedsCluster bool `json:"-"`
 
 	RealP95 *RealWait `json:"real_p95,omitempty"` // nil unless the log refutes these delays
 }

@@ -2,7 +2,9 @@ package metrics
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -137,6 +139,11 @@ var policyTitles = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue
 
 // PolicyTitle names the policy of a Run in words. A label that a user has chosen stays as it is.
 func PolicyTitle(label string) string { return cmp.Or(policyTitles[label], label) }
+
+// NamesScheduler reports whether a word is the title of a built-in policy, as Kueue is.
+func NamesScheduler(word string) bool {
+	return slices.Contains(slices.Collect(maps.Values(policyTitles)), word)
+}
 
 // Title names a metric in words, without an article: "p95 wait", "GPU-hours of discarded progress".
 // A title that does not say otherwise counts the GPU-hours of the measurement window.

@@ -174,7 +174,7 @@ func TestABriefSaysWhatVerdictsDoToJobs(t *testing.T) {
 	c := with(with(seeds("a", measures{}), "jobs.submitted", 9), "jobs.finished", 9)
 	c.Runs[0].Verdicts = []metrics.Verdict{{Kind: starvation}, {Kind: livelock, Recovered: true}}
 	got := verdictNotes([]*Candidate{&c})[0].Brief()
-	if want := "A job keeps waiting while many later jobs start, and some jobs are requeued repeatedly before they end."; got != want {
+	if want := "A job waits very long because many later jobs overtake it, and some jobs are requeued repeatedly before they end."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -138,21 +138,13 @@ func (c *Candidate) unspentHours() (float64, bool) {
 type exclusionWords struct{ clause, remedy string }
 
 var exclusionSentences = map[metrics.Exclusion]exclusionWords{
-	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "try --set fabric=h100-ndr --set workload.models=llm"},
-	metrics.OneRack:  {"With one rack, no uplink can slow a job", "give racks, as with --nodes 4x8x8"},
+	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "To simulate a network, give --set fabric=h100-ndr --set workload.models=llm"},
+	metrics.OneRack:  {"With one rack, no uplink can slow a job", "To simulate racks, put their number first, as in --nodes 4x8x8"},
 	metrics.FullUplinks: {"No uplink is oversubscribed, so crossing racks costs next to nothing",
-		"if yours are, give the ratio with --set uplinks=RATIO, and on Ethernet with hashed routes give --set fabric.flows=16"},
-	metrics.NoModels:      {"No job has a training model, so placement cannot slow one", "--set workload.models=llm guesses them"},
-	metrics.NoEvictions:   {"Nothing can requeue a job", "--set waitForPodsReady={} adds Kueue's timeout"},
-	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "try --set timing=kubernetes"},
-}
-
-// shortExclusions fit one line under a table.
-var shortExclusions = map[metrics.Exclusion]exclusionWords{
-	metrics.NoFabric:    {"No fabric slows a job", "try --set fabric=h100-ndr --set workload.models=llm"},
-	metrics.NoModels:    {"Without training models no job is slowed", "try --set workload.models=llm"},
-	metrics.OneRack:     {"With one rack, no uplink can slow a job", "give racks, as with --nodes 4x8x8"},
-	metrics.FullUplinks: {"No uplink is oversubscribed", "on Ethernet, give --set fabric.flows=16"},
+		"If yours are, give --set uplinks=RATIO. On Ethernet, give --set fabric.flows=16"},
+	metrics.NoModels:      {"No job has a training model, so placement cannot slow one", "To let gangplan guess the models, give --set workload.models=llm"},
+	metrics.NoEvictions:   {"Nothing can requeue a job", "To add Kueue's timeout, give --set waitForPodsReady={}"},
+	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "To simulate those races, give --set timing=kubernetes"},
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{
@@ -193,11 +185,7 @@ func (f *Finding) exclusionNotes() (notes notice.List) {
 
 func exclusionNote(e metrics.Exclusion) notice.Note {
 	words := exclusionSentences[e]
-	n := notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy)
-	if short, hasShort := shortExclusions[e]; hasShort {
-		return n.WithShort("%s; %s.", short.clause, short.remedy)
-	}
-	return n
+	return notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy(". ", "%s", words.remedy)
 }
 
 // untestedTieNotes warns of a tie that the excluded effects could break.
@@ -211,7 +199,7 @@ func (f *Finding) untestedTieNotes() notice.List {
 		n = notice.Doubt(untestedTie, "The simulated cluster has one rack, so topology-aware placement cannot show a gain.")
 	}
 	if slices.Contains(f.excluded(), metrics.InstantTiming) { // the other flags stand under the table
-		n = n.WithRemedy("; ", "%s", exclusionSentences[metrics.InstantTiming].remedy)
+		n = n.WithRemedy(". ", "%s", exclusionSentences[metrics.InstantTiming].remedy)
 	}
 	return notice.List{n}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -57,7 +56,11 @@ func Legend(rows []*Candidate, columns []Measure) []answer.Sentence {
 		legend = append(legend, answer.Definition(answer.WorkDelayColumn, "work delay",
 			"how much later jobs end than on an empty cluster, on average; each job is weighted by its GPU-hours"))
 	}
-	legend = append(legend, ColumnDefinitions(has)...)
+	for _, d := range ColumnDefinitions(has) {
+		hasOnlyDashes := slices.ContainsFunc(legend, func(s answer.Sentence) bool { return s.Code == answer.RuledOut && s.Of == d.Of })
+		d.IsBackground = d.IsBackground || hasOnlyDashes
+		legend = append(legend, d)
+	}
 	return slices.Concat(legend, answer.Plain(GPUJobsLegend(rows)...))
 }
 
@@ -90,11 +93,8 @@ func dashLegend(all []*Candidate) (legend []answer.Sentence) {
 	for _, f := range Figures() {
 		if exclusion, isRuledOut := f.exclusionAmong(all); isRuledOut {
 			words := exclusionSentences[exclusion]
-			if short, hasShort := shortExclusions[exclusion]; hasShort {
-				words = short
-			}
-			fact := tableprint.None + " " + words.clause + "."
-			legend = append(legend, answer.Sentence{Text: fact, Hint: "; " + words.remedy, Code: answer.RuledOut, Of: f.ID})
+			fact := fmt.Sprintf("%s. The column %q therefore has only dashes.", words.clause, f.ShortHeading())
+			legend = append(legend, answer.Sentence{Text: fact, Hint: ". " + words.remedy, Code: answer.RuledOut, Of: f.ID})
 		}
 	}
 	return legend

@@ -154,7 +154,7 @@ func zoneNotes(all []*Candidate) notice.List {
 	case len(groups) > mostListed:
 		howMany = fmt.Sprint("up to ", most)
 	}
-	return notice.List{notice.Warning(crossZoneGangs, "Gangs span AWS zones, which EFA cannot cross, so their slowdown is understated: %s.", howMany)}
+	return notice.List{notice.Warning(crossZoneGangs, "Some jobs span AWS zones, which EFA cannot cross, so their real slowdown is higher than shown: %s.", howMany)}
 }
 
 // crossZoneGangs returns the most of any run.

@@ -57,7 +57,7 @@ func TestGangsAcrossZonesAreCountedForEachCandidate(t *testing.T) {
 		for i, gangs := range counts {
 			all = append(all, &Candidate{Name: fmt.Sprint("p", i), Runs: []*metrics.Run{{CrossZoneGangs: gangs}}})
 		}
-		_, got, _ := strings.Cut(strings.Join(zoneNotes(all).Strings(), ""), "understated: ")
+		_, got, _ := strings.Cut(strings.Join(zoneNotes(all).Strings(), ""), "higher than shown: ")
 		if got != want {
 			t.Errorf("%v: got %q, want %q", counts, got, want)
 		}

@@ -141,7 +141,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 			notes.Add(n)
 		case other != nil:
 			const longest = metrics.LongestDelay
-			n := notice.Warning(jobsLose, "Single jobs lose %s: its longest delay is %s against %s %s.",
+			n := notice.Warning(jobsLose, "Single jobs lose %s, where the longest delay of a job is %s, against %s %s.",
 				c.under(), delay(c, longest), delay(other, longest), other.under()).
 				WithShort("%s, the longest delay of a job is %s, against %s %s.",
 					c.opening(), rounded(c, longest), rounded(other, longest), other.under())

@@ -31,7 +31,7 @@ func StartNotes(other *metrics.OtherStart) notice.List {
 	default:
 		note = notice.Doubt(notice.OtherStart, "If %s, %s.", premise, delaysClause(today))
 	}
-	return notice.List{note.WithShort("%s", note.Text).WithRemedy(". ", "The real mean wait (--recorded mean=TIME) or a longer log can settle what ran before this one")}
+	return notice.List{note.WithShort("%s", note.Text).WithRemedy(". ", "To settle what ran before this log, give the real mean wait with --recorded mean=TIME, or use a longer log")}
 }
 
 // StartPremise is a clause on what a start assumes.

@@ -143,7 +143,7 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 		r := rowOf("gang", "", "", 30)
 		r.Verdicts = []metrics.Verdict{{Kind: neverFits, Jobs: []string{"huge"}}, {Kind: starvation, Jobs: []string{starving}}}
 		got := verdictNotes([]*Candidate{{Runs: []*metrics.Run{&r}}})[0].Brief()
-		if strings.Contains(got, "keeps waiting") != want {
+		if strings.Contains(got, "waits very long") != want {
 			t.Errorf("if %s starves: %s", starving, got)
 		}
 	}

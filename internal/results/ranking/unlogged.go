@@ -45,7 +45,7 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 		return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
 			"with an assumed limit of %s, and not with what users ask for.", math.Floor(100*withoutLimit), assumed)}
 	}
-	return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limits, so it cannot show what wrong ones cost. "+
+	return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limits, so it cannot show what wrong limits cost. "+
 		"This compares true run times with an assumed limit of %s for every job.", assumed)}
 }
 

@@ -13,7 +13,7 @@ func TestMissingTimeLimitsQualifyTheConclusion(t *testing.T) {
 		actual       bool
 		want         string
 	}{
-		{1, true, "The log has no time limits, so it cannot show what wrong ones cost. This compares true run times with an assumed limit of 2d"},
+		{1, true, "The log has no time limits, so it cannot show what wrong limits cost. This compares true run times with an assumed limit of 2d"},
 		{0.4, true, "The log has no time limit for 40% of the jobs"},
 		{0.01, true, "The choice between a and b"},
 		{1, false, "The choice between a and b"},

@@ -107,7 +107,7 @@ func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
 		notice.Warning("a", "Lesser."), notice.Assumption("b", "Background."), notice.Warning(notice.GroupsMiss, "Settled."),
 		notice.Doubt("c", "Grave."), notice.Warning("d", "Fourth."),
 	}
-	got := lists.Map(doubtsTable(a.Doubts()).Rows, func(row []string) string { return row[0] })
+	got := lists.Map(doubtsTable(a, a.Doubts()).Rows, func(row []string) string { return row[0] })
 	if want := []string{"Grave.", "Settled.", "Lesser."}; !slices.Equal(got, want) {
 		t.Errorf("caveats = %q, want %q", got, want)
 	}

@@ -25,7 +25,7 @@ func (r Result) assumptions() []*Slide {
 	for _, line := range parts.Lines {
 		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
 	}
-	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, parts.AllCaveats)...)...)
+	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, r.Answer, parts.AllCaveats)...)...)
 	t.IsAiry = t.Rows == nil
 	if t.Rows == nil && t.Notes == nil {
 		return nil

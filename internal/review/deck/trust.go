@@ -41,7 +41,7 @@ func (r Result) trust() *Slide {
 	}
 
 	// A lesser caveat that nothing would settle stays in the appendix.
-	s.Table = doubtsTable(doubts.Where(func(n notice.Note) bool { return n.InHeadline() || n.Remedy != "" || settlements[n.Code] != "" }))
+	s.Table = doubtsTable(r.Answer, doubts.Where(func(n notice.Note) bool { return n.InHeadline() || n.Remedy != "" || settlements[n.Code] != "" }))
 	if s.Chart == nil && s.Table == nil {
 		return nil
 	}
@@ -150,9 +150,9 @@ var settlements = map[notice.Code]string{
 	size.UnknownSpeed:               "State how fast each GPU model is.",
 }
 
-// doubtsTable returns the table of the weightiest doubts, or nil if there are none. Of equal weight, those come first that a
+// doubtsTable returns the table of the weightiest doubts on an answer, or nil if there are none. Of equal weight, those come first that a
 // reader can settle.
-func doubtsTable(doubts notice.List) *figure.Table {
+func doubtsTable(a *answer.Answer, doubts notice.List) *figure.Table {
 	settlementOf := func(n notice.Note) string {
 		if n.Remedy == "" {
 			return settlements[n.Code]
@@ -170,7 +170,7 @@ func doubtsTable(doubts notice.List) *figure.Table {
 
 	ordered = ordered[:min(len(ordered), mostDoubts)]
 	t := &figure.Table{Header: []string{"caveat"}, Words: 2, IsAiry: true}
-	for _, caveat := range plots.WithMarksOf(nil, lists.Map(ordered, notice.Note.ForPage)) {
+	for _, caveat := range plots.WithMarksOf(nil, a, lists.Map(ordered, notice.Note.ForPage)) {
 		t.Rows = append(t.Rows, []string{caveat})
 	}
 	addColumn(t, "what would settle it", lists.Map(ordered, func(n notice.Note) string { return cmp.Or(settlementOf(n), tableprint.None) }))

@@ -60,9 +60,6 @@ func (t *timeline) follow(rows []*ranking.Candidate) {
 			continue
 		}
 
-		if isStep := rows[at].Step() != ""; isStep && !strings.Contains(rows[at].Name, own.name) {
-			own.wholeName = ranking.MarkedInChart(own.name, rows[at], rows)
-		}
 		positions[own] = at
 		own.name = ranking.MarkedInChart(rows[at].Name, rows[at], rows)
 		own.detail = strings.Join(figuresOfPanel(own.run, rows), tableprint.Separator)

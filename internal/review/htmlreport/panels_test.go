@@ -52,14 +52,14 @@ func TestPanelsFollowTheRowsOfTheTable(t *testing.T) {
 	}
 }
 
-func TestTheSavedPictureNamesAStepWithoutItsTable(t *testing.T) {
+func TestThePanelOfAStepHasTheNameOfItsRow(t *testing.T) {
 	run := &metrics.Run{Policy: "gang-topology", Digest: "1", Setup: &metrics.Setup{Step: &metrics.Step{Name: "topology"}}}
 	own := &panel{name: "Kueue with topology", run: run}
 	drawn := &timeline{panels: []*panel{own}}
 
-	drawn.follow([]*ranking.Candidate{{Name: "+ topology", Runs: []*metrics.Run{run}}})
-	if own.name != "+ topology" || own.wholeName != "Kueue with topology" {
-		t.Errorf("names = %q and %q, want that of the row and that of the scheduler", own.name, own.wholeName)
+	drawn.follow([]*ranking.Candidate{{Name: "packing and topology", Runs: []*metrics.Run{run}}})
+	if own.name != "packing and topology" {
+		t.Errorf("name = %q, want the name of the row", own.name)
 	}
 }
 

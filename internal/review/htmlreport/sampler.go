@@ -99,7 +99,6 @@ func (s *sampler) coarsen(n int64) {
 // panel watches the replay of one policy.
 type panel struct {
 	name, detail   string // of its heading
-	wholeName      string // "" unless the name needs the rows above it in the table, as "+ topology" does
 	run            *metrics.Run
 	result         *sim.Result // nil until the replay has ended
 	from, to, end  int64       // of the timeline, and the run's own end

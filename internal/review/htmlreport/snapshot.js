@@ -75,7 +75,7 @@ function fillSheet(sheet, timeline) {
 
   for (const panel of timeline.panels) {
     sheet.newLine(6);
-    sheet.paragraph(panel.whole || panel.name, name); // the picture has no table that would explain "+ topology"
+    sheet.paragraph(panel.name, name);
     sheet.write(panel.note.textContent, plain);
     sheet.picture(panel.canvas, panel.height + AXIS);
   }

@@ -144,7 +144,6 @@ type timelineData struct {
 // differences to the previous segment.
 type panelData struct {
 	Name   string   `json:"name"`
-	Whole  string   `json:"whole"` // the name without the table, if that differs
 	Detail string   `json:"detail"`
 	End    float64  `json:"end"`
 	Waits  []string `json:"waits"`  // of the listed jobs; "" for one that never started
@@ -270,7 +269,7 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 	}
 	for i, s := range samplers {
 		own := t.panels[i]
-		p := panelData{Name: own.name, Whole: own.wholeName, Detail: own.detail, End: seconds(own.end), Waits: make([]string, len(jobs))}
+		p := panelData{Name: own.name, Detail: own.detail, End: seconds(own.end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
 			p.Waits[k] = own.waitText(j)
 		}

@@ -46,8 +46,8 @@ function stack(segments, capacity) {
 class Panel {
   constructor(timeline, root, columns) {
     const {data} = timeline;
-    const {name, whole, detail, end, waits, longest} = columns;
-    Object.assign(this, {timeline, name, whole, detail, end, waits, longest: longest ?? [], byJob: new Map()});
+    const {name, detail, end, waits, longest} = columns;
+    Object.assign(this, {timeline, name, detail, end, waits, longest: longest ?? [], byJob: new Map()});
     let i = 0, tick = 0, job = 0;
     this.rows = columns.counts.map(count => Array.from({length: count}, () => {
       tick += columns.from[i];
@@ -61,7 +61,6 @@ class Panel {
     this.rows.forEach((segments, row) => stack(segments, data.rows[row].milli));
     const box = Object.assign(add(root, 'div'), {className: 'panel'});
     const heading = add(box, 'h3', name);
-    if (whole) add(heading, 'small', whole + ' ·');
     this.note = add(heading, 'small', detail);
     this.canvas = Object.assign(add(box, 'canvas'), {role: 'application', tabIndex: 0, ariaLabel: 'Hosts over time under ' + this.name});
     this.listen();

@@ -78,7 +78,7 @@ func (t *timeline) waitList() *waitList {
 	teamOf, hasTeams := metrics.TeamsOfJobs(t.cfg)
 	list, isEmpty := &waitList{HasTeams: hasTeams}, true
 	for _, p := range t.panels {
-		own := policyWaits{Name: cmp.Or(p.wholeName, p.name)}
+		own := policyWaits{Name: p.name}
 		for _, w := range p.longWaits {
 			job := t.cfg.Job(int(w.job))
 			submitted := tableprint.Duration(seconds(job.Submit))

@@ -78,7 +78,7 @@ func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 
 // axisInWords puts words in the place of a key that says little to a reader without the manual. A table keeps the key, since scripts
 // read its columns.
-func axisInWords(title string) string {
+func axisInWords(title string, isQuota bool) string {
 	switch {
 	case title == "maxTime":
 		return "cap on run times"
@@ -86,7 +86,7 @@ func axisInWords(title string) string {
 		return "node MTBF"
 	case title == "checkpoint":
 		return "checkpoint interval"
-	case strings.HasSuffix(title, "'s quota"):
+	case isQuota:
 		return title + " (GPUs)"
 	}
 	return title
@@ -98,7 +98,7 @@ func titleBy(what string, axes []*sweep.Dimension) string {
 	if settings == nil {
 		return upper(what)
 	}
-	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return axisInWords(d.Title) }))
+	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return axisInWords(d.Title, d.IsQuota()) }))
 }
 
 // gapRemark takes the words that a grid has in the place of some figures.

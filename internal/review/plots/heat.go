@@ -50,7 +50,7 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 		layout = r.SummaryLayout(nil)
 	}
 	g := heatGridOf(r, layout)
-	onFlags := lists.Filter(a.ForSlides().Slide(PremiseCodes...).AllCaveats, citesFlags)
+	onFlags := lists.Filter(a.ForSlides().Slide(PremiseCodes...).AllCaveats, a.Brief.Grid.CitesFlags)
 	if len(onFlags) > 0 {
 		g.flagCaveat = onFlags[0]
 	}
@@ -88,8 +88,6 @@ func (g *heatGrid) tierTrade() string {
 	}
 	return g.Effect.TierTrade()
 }
-
-func citesFlags(caveat string) bool { return strings.Contains(caveat, answer.Flagged) }
 
 // panelsBy divides the rows by their first labels.
 func (g *heatGrid) panelsBy(axes int) [][]sweep.PlacedRow {
@@ -181,11 +179,11 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 
 	p := figure.Panel{Heat: h}
 	if d := g.layout.Columns; d != nil && !d.IsPolicy() {
-		p.X.Label = axisInWords(d.Title)
+		p.X.Label = axisInWords(d.Title, d.IsQuota())
 	}
 	axes := g.layout.Rows[skippedAxes:]
 	if last := len(axes) - 1; last >= 0 && !axes[last].IsPolicy() {
-		p.Y.Label = axisInWords(g.AxisTitle(axes[last]))
+		p.Y.Label = axisInWords(g.AxisTitle(axes[last]), axes[last].IsQuota())
 	}
 
 	for _, row := range rows {

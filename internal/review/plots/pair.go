@@ -90,7 +90,7 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check}
 	for _, s := range slices.Backward(setups) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
-		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
+		own.Name = cmp.Or(r.NameApart(s, setups), s.Name)
 		p.rows = append(p.rows, own)
 		if s.IsOverloaded() {
 			p.overloaded = append(p.overloaded, own)

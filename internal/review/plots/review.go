@@ -261,11 +261,11 @@ func (s *arrangement) settingAxis() (a figure.Axis, today []figure.Upright) {
 
 	ticks := slices.Sorted(maps.Keys(labels))
 	if x.Numbers == nil {
-		return figure.Axis{Label: axisInWords(x.Title), Names: lists.Map(ticks, func(at float64) string { return labels[at] })}, today
+		return figure.Axis{Label: axisInWords(x.Title, x.IsQuota()), Names: lists.Map(ticks, func(at float64) string { return labels[at] })}, today
 	}
 
 	least, most := ticks[0], ticks[len(ticks)-1]
-	a = figure.Axis{Label: axisInWords(x.Title), Ticks: ticks, Format: func(v float64) string { return labels[v] }}
+	a = figure.Axis{Label: axisInWords(x.Title, x.IsQuota()), Ticks: ticks, Format: func(v float64) string { return labels[v] }}
 	if least > 0 && most >= logRatio*least {
 		a.Scale = figure.Log
 		return a, today

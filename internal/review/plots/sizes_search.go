@@ -99,7 +99,7 @@ func axisLabel(m *metrics.Metric) string {
 
 // searchAxis puts numbers at their true distances. Other values, such as names, are evenly spaced.
 func searchAxis(a *size.Answer) figure.Axis {
-	axis := figure.Axis{Label: axisInWords(cmp.Or(file.TitleOf(a.Field), a.Field)), Whole: true}
+	axis := figure.Axis{Label: axisInWords(cmp.Or(file.TitleOf(a.Field), a.Field), strings.HasSuffix(a.Field, ".quota.gpu")), Whole: true}
 	var names []string
 	areNumbers := true
 	for _, f := range a.Policies {

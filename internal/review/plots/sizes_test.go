@@ -150,7 +150,7 @@ func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	}
 	c := Slide{Chart: NewChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
 	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")
-	wantText(t, "caption", c.Caption, "A log. No log has checked these waits. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
+	wantText(t, "caption", c.Caption, "A log. These waits are simulated only. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
 }
 
 func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {

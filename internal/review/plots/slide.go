@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -145,7 +144,7 @@ func (s Slide) words() *slideWords {
 			w.keep(ofAnswer.Scope)
 		}
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
-		w.addCaveatsAndGain(slices.DeleteFunc(WithMarksOf(c, ofAnswer.Caveats), w.has), gain)
+		w.addCaveatsAndGain(slices.DeleteFunc(WithMarksOf(c, s.Answer, ofAnswer.Caveats), w.has), gain)
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -218,20 +217,17 @@ func UncheckedWaits(a *answer.Answer) []string {
 	if a.Brief.Check != nil || len(findings.Only(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)) > 0 {
 		return nil
 	}
-	return []string{"No log has checked these waits."}
+	return []string{"These waits are simulated only."}
 }
 
-// WithMarksOf returns some caveats as they read beside a chart. They point to marked cells only if the chart has such marks.
+// WithMarksOf returns some caveats of an answer as they read beside a chart. They point to marked cells only if the chart has such marks.
 // c may be nil.
-func WithMarksOf(c *Chart, caveats []string) []string {
+func WithMarksOf(c *Chart, a *answer.Answer, caveats []string) []string {
 	if c != nil && c.hasFlags {
 		return caveats
 	}
-	return lists.Map(caveats, func(caveat string) string { return citedFlags.ReplaceAllString(caveat, "$1$2") })
+	return lists.Map(caveats, a.Brief.Grid.CaveatWithoutFlags)
 }
-
-// citedFlags matches "the 7 cells marked !", "of the cells marked !" and "cells (marked !)". Its groups are the words that stay.
-var citedFlags = regexp.MustCompile(`the (\d+ cells) ` + answer.Flagged + `|(cells) \(?` + answer.Flagged + `\)?`)
 
 // finding returns the chart's own, under the changes to today's cluster that all its rows have.
 func (s Slide) finding() []answer.SlideSentence {

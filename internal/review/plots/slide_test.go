@@ -77,11 +77,15 @@ func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 }
 
 func TestACaveatCitesAMarkOnlyBesideMarkedCells(t *testing.T) {
-	caveats := []string{"In the 7 cells " + answer.Flagged + ", a job starves.", "In 2 of the 90 cells (" + answer.Flagged + "), a job starves."}
-	if got := WithMarksOf(&Chart{hasFlags: true}, caveats); !slices.Equal(got, caveats) {
+	caveats := []string{"In the 7 cells " + answer.Flagged + ", a job starves.", "Another caveat."}
+	a := &answer.Answer{Brief: &answer.Brief{Grid: &answer.Grid{
+		FlaggedBy:    notice.Each(notice.EngineVerdict, notice.MayReverse, caveats[0]),
+		WithoutFlags: notice.Each(notice.EngineVerdict, notice.MayReverse, "In 7 of the 90 cells, a job starves."),
+	}}}
+	if got := WithMarksOf(&Chart{hasFlags: true}, a, caveats); !slices.Equal(got, caveats) {
 		t.Errorf("beside marks, the caveats are %q", got)
 	}
-	if got := WithMarksOf(&Chart{}, caveats); !slices.Equal(got, []string{"In 7 cells, a job starves.", "In 2 of the 90 cells, a job starves."}) {
+	if got := WithMarksOf(&Chart{}, a, caveats); !slices.Equal(got, []string{"In 7 of the 90 cells, a job starves.", "Another caveat."}) {
 		t.Errorf("without marks, the caveats are %q", got)
 	}
 }

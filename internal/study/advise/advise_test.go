@@ -158,7 +158,7 @@ func TestTheBudgetBoundsTheSearch(t *testing.T) {
 	q := ask(parse(t, twoQueues+"waitForPodsReady: {timeout: 10m}\n"+listed+pairs("p", 50, 0)), "", "gang")
 	q.Runs = fewestRuns
 	a := find(t, q)
-	if !strings.Contains(strings.Join(a.Sentences[:a.Headline], " "), "a larger --runs may find more") {
+	if !strings.Contains(strings.Join(a.Sentences[:a.Headline], " "), "With a larger --runs, it may find") {
 		t.Errorf("the headline does not say that the budget ended the search: %q", a.Sentences)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -42,6 +43,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	}
 	if refusal != nil {
 		more.CannotTell = refusal.Because
+		more.LogExceedsCluster = refusal.Doubt == notice.LogExceedsCluster
 	}
 	isWhatIf := c.search.evaluator != nil && c.search.evaluator.WhatIf != nil // the recorded waits are then those of another cluster
 	if isWhatIf || !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {

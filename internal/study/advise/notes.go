@@ -28,7 +28,7 @@ const (
 // check decides the notes of a search that has ended. limits are those of record.LimitsOf.
 func (a *Answer) check(limits notice.List) notice.List {
 	if a.Limits == record.LimitsUnknown && a.Record.ShowsNoLimits() {
-		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
+		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no quotas. If your queues have quotas, give --quotas.")}
 	}
 	return slices.Concat(a.changeNotes(), a.runNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
 		a.premises, a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
@@ -59,7 +59,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 			WithRemedy("; ", "--forbid topology,locality gives the best changes without it, and --require %s writes these", a.topologyChange()))
 	}
 	if a.harmsOnTheWay() {
-		notes.Add(notice.Doubt(makeTogether, "Make these changes together, as the first ones alone lengthen a delay."))
+		notes.Add(notice.Doubt(makeTogether, "Make these changes together, because a delay rises if you make only the first changes."))
 	}
 	notes.Add(a.OwnerNotes()...)
 	notes.Add(a.lossNote())
@@ -245,7 +245,7 @@ func (a *Answer) weightOfOmission() notice.Weight {
 
 // evidenceNotes says where a verdict rests on few jobs.
 func (a *Answer) evidenceNotes() notice.List {
-	n := notice.Doubt(notice.ShortLog, "So few later jobs can agree by chance.").WithRemedy(": ", "check this on a longer log")
+	n := notice.Doubt(notice.ShortLog, "Only a few later jobs confirm this advice, and they may do so by chance.").WithRemedy(". ", "Check the advice on a longer log")
 	switch {
 	case a.Verdict == TooShort:
 		return notice.Each(notice.ShortLog, notice.StopsAnswer, tooShort)
@@ -259,7 +259,7 @@ func (a *Answer) evidenceNotes() notice.List {
 		n = notice.Doubt(notice.ShortLog, "The jobs are too few, or too close in time, to hold some out, so the scenario is too short "+
 			"to tell whether this holds for other jobs.")
 	}
-	return notice.List{n.WithShort("With so few jobs, this may be chance: check it on a longer log.")}
+	return notice.List{n.WithShort("With so few jobs, this may be chance. Check the advice on a longer log.")}
 }
 
 const tooShort = "This log is too short to tell which settings to change."
@@ -286,8 +286,8 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 	}
 	if skipped != nil {
 		notes.Add(note("The budget of %d runs ended the search before its last round had tried %s.", a.Budget, strings.Join(skipped, ", ")).
-			WithShort("The search stopped at its limit of %d runs: a larger --runs may find more.", a.Budget).
-			WithRemedy("; ", "a larger --runs may find more"))
+			WithShort("The search stopped at its limit of %d runs. With a larger --runs, it may find further changes.", a.Budget).
+			WithRemedy(". ", "With a larger --runs, it may find further changes"))
 	}
 	return notes
 }

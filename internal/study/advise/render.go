@@ -65,14 +65,23 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	work, job := a.Before.delayTexts()
 	g.Rows = [][]string{{base, work, "", job, "", "", ""}}
 	measures := []*Measures{&a.Before}
-	for _, c := range a.Changes {
+	for i, c := range a.Changes {
 		work, job = c.After.delayTexts()
-		g.Rows = append(g.Rows, []string{"+ " + c.Label(), work, c.saving(c.SavedWorkDelay),
+		g.Rows = append(g.Rows, []string{ranking.SetupName(a.Policy, NamesOf(a.Changes[:i+1])), work, c.saving(c.SavedWorkDelay),
 			job, c.saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
 		measures = append(measures, &c.After)
 	}
+	if len(a.Changes) > 1 {
+		g.Title += "; the savings, discards and losers are against the row above"
+	}
 	addUndone(g, measures)
 	return g
+}
+
+// setupName labels the row with some changes. It has the recommended ones in their order, so that a setup has one label in all tables.
+func (a *Answer) setupName(changes []string) string {
+	recommended := lists.Filter(NamesOf(a.Changes), func(name string) bool { return slices.Contains(changes, name) })
+	return ranking.SetupName(a.Policy, lists.Distinct(slices.Concat(recommended, changes)))
 }
 
 // delayTexts returns the cells of both delays. Those of a deadlock would look perfect.
@@ -145,7 +154,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 			jobs = "held out"
 		}
 		if len(t.OnTopOf) > 0 {
-			base = "with " + strings.Join(t.OnTopOf, ", ")
+			base = a.setupName(t.OnTopOf)
 		}
 		if jobs+base != last {
 			work, job := t.Before.delayTexts()
@@ -161,7 +170,7 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		if t.After != nil && t.Result != Unknown {
 			work, job = t.After.delayTexts()
 		}
-		row := []string{"", "+ " + label(t.Name, t.Includes), work, job, string(t.Result)}
+		row := []string{"", a.setupName(slices.Concat(t.OnTopOf, t.Includes, []string{t.Name})), work, job, string(t.Result)}
 		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
 
 		score := scoreText(t.ScoreSeconds)

@@ -58,7 +58,7 @@ func (r *Report) matchNotes() (notes notice.List) {
 		notes.Add(r.record.Cause())
 	case !isGood && overall.TooLong():
 		notes.Add(r.Match.Note("%s: the simulated waits differ from the logged ones by a factor of %.2f, and are mostly too long.", grades, factor))
-		notes.Add(notice.Doubt("overstated-waits", "Check that the nodes and the policy are those that ran the log."))
+		notes.Add(notice.Doubt("overstated-waits", "Check that you have given the nodes and the policy that really ran the log."))
 	default:
 		notes.Add(r.Match.Note("%s: the simulated waits differ from the logged ones by a factor of %.2f.", grades, factor))
 	}

@@ -91,7 +91,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		{"", func(*Report) {}},
 		{"", func(r *Report) { r.Rows[0].Recorded = 2400 }},
 		{"why jobs waited", func(r *Report) { r.Rows[0].Recorded = 2500 }},
-		{"Check that the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
+		{"Check that you have given the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
 		{"p95 wait matches poorly", func(r *Report) {
 			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})
 		}},

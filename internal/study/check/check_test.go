@@ -87,7 +87,7 @@ func TestOtherDemand(t *testing.T) {
 		edit(t, dir, "a.yaml", change[0], change[1])
 		g := run(t, dir, Options{})
 		wantReport(t, g, dir, false, "✗ a: the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared; gangplan check DIR --update accepts the current results")
-		if lines := strings.Count(render(t, g, dir), "\n"); lines > 7 {
+		if lines := strings.Count(render(t, g, dir), "\n"); lines > 8 {
 			t.Errorf("%s: %d lines", name, lines)
 		}
 		wantReport(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "nothing can be compared")

@@ -86,7 +86,7 @@ func LimitsOf(s *scenario.Scenario) (Limits, notice.List) {
 	if s.Assumptions.Has(notice.GuessedQuotas) {
 		n := notice.Doubt(notice.GuessedQuotas, "This answer rests on quotas that were guessed from the log.").
 			WithRemedy(". ", "Does the site have them? State its limits "+flag).
-			WithShort("This answer rests on quotas that gangplan guessed from the log. State the real ones " + shortFlag)
+			WithShort("This answer rests on quotas that gangplan guessed from the log. State the real quotas " + shortFlag)
 		return LimitsGuessed, notice.List{n}
 	}
 	g, names := groupsOf(s)

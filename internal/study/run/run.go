@@ -144,7 +144,7 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
 		mismatch.Add(notice.Doubt(notice.FittingScheduler, "The recorded waits fit %s, and not %s.", ranking.BatchScheduler, steps.All[0].Name))
 	case matchesWithChange && steps.NeedsChange():
-		mismatch.Add(notice.Doubt("may-be-in-place", "The recorded waits fit the recommended setup, so check first whether you have it already."))
+		mismatch.Add(notice.Doubt("may-be-in-place", "The logged waits match the recommended setup, so check first whether your cluster has that setup already."))
 	}
 	return mismatch
 }

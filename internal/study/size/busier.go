@@ -219,9 +219,9 @@ func (p *Purchase) noHeadroomNotes() notice.List {
 		return nil
 	}
 	if p.margin.canRaise {
-		return notice.List{notice.Warning(NoHeadroom, "With %s more demand, these quotas miss the target. Some GPUs are still without one, so raise "+
+		return notice.List{notice.Warning(NoHeadroom, "With %s more demand, these quotas miss the target. Some GPUs still belong to no quota, so raise "+
 			"the quotas further before you add nodes.", PercentOf(p.Headroom))}
 	}
-	return notice.List{notice.Warning(NoHeadroom, "No size is named for a busier month: with %s more demand, the target is missed even on %s.",
+	return notice.List{notice.Warning(NoHeadroom, "gangplan names no size for a busier month, because with %s more demand, the target is missed even on %s.",
 		PercentOf(p.Headroom), text.Count(p.margin.missed, "node"))}
 }

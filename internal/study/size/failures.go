@@ -53,7 +53,7 @@ func (f *PolicyResult) failureNotes(q *Question) (notes notice.List) {
 	}
 	if failures != nil && len(failures.Rates) > 0 {
 		notes.Add(notice.Doubt(failureModel, "gangplan assumes that nodes fail independently. Real nodes often fail together, which can take twice as many spares.").
-			WithRemedy("; ", "failures.trace takes a log of real ones"))
+			WithRemedy(". ", "To replay your real failures, give their log in failures.trace"))
 	}
 	return notes
 }

@@ -156,5 +156,5 @@ func (f *PolicyResult) growthNotes(q *Question) notice.List {
 
 // UnfollowedGrowth is the note of an answer that was asked about growth, and has no size.
 func UnfollowedGrowth() notice.Note {
-	return notice.Doubt(GrowthCode, "These figures are for today's demand: without a size, growth is not simulated.")
+	return notice.Doubt(GrowthCode, "These figures are for today's demand, because gangplan simulates the growth only once it has found a size.")
 }

@@ -160,7 +160,7 @@ func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
 
 func oneDrawNote() notice.Note {
 	return notice.Warning(OneDraw, "The added demand is one random draw of copied jobs, and another draw may need more or fewer nodes.").
-		WithRemedy(". ", "--set replays=5 judges each size on five draws")
+		WithRemedy(". ", "To judge each size on five draws, give --set replays=5")
 }
 
 // weightOfRejected is that of a note on a value which meets the targets but does not count. It matters only if
@@ -193,7 +193,7 @@ func (f *PolicyResult) undoneNotes() (notes notice.List) {
 	if unfit := lists.Find(smaller, func(p *Point) bool { return p.isRejectedAs(decide.LeavesJobsOut) }); unfit != nil {
 		notes.Add(notice.Doubt(onlyUnfit, "At %s the targets hold, but %s can never fit.", label(unfit.Values), workText(unfit.Undone.NeverFits)).
 			WithRemedy("; ", "--allow-never-fits accepts that").
-			WithShort("The target holds only where some jobs never fit; --allow-never-fits accepts that.").
+			WithShort("The target holds only where some jobs never fit. To accept that, give --allow-never-fits.").
 			Weighing(f.weightOfRejected()))
 	}
 	return notes

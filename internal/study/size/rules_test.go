@@ -119,7 +119,7 @@ func TestATriedStartNeedsNoWarning(t *testing.T) {
 	if err := a.Render(&b, "markdown"); err != nil {
 		t.Fatal(err)
 	}
-	if n := strings.Count(b.String(), "cluster starts empty"); n > 0 || !result.TriedOtherStart {
+	if n := strings.Count(b.String(), "cluster starts empty") + strings.Count(b.String(), "too optimistic"); n > 0 || !result.TriedOtherStart {
 		t.Errorf("it is said %d times:\n%s", n, &b)
 	}
 }

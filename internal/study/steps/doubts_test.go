@@ -59,7 +59,7 @@ func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
   {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
   {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
 		note := strings.Join(notice.List(d.Findings).Only(ranking.NoTimeLimits).Sentences(), " ")
-		if d.Recommendation.HasChanges() || strings.Contains(note, "With exact ones, let the queues borrow") != isFound {
+		if d.Recommendation.HasChanges() || strings.Contains(note, "With exact limits, let the queues borrow") != isFound {
 			t.Errorf("with a job of %s: %q, and %s", duration, d.Recommendation.Changes, note)
 		}
 	}

@@ -19,7 +19,7 @@ matrix:
   policies[0].strategy: [BestEffortFIFO, StrictFIFO]
 `
 	for metrics, wants := range map[string][]string{
-		"": {"Without training models no job is slowed", "jobs of up to 1 GPU"},
+		"": {"No job has a training model", "jobs of up to 1 GPU"},
 		"metrics: [queue.q.wait.p95_seconds, window.gpu_hours.lost]": {"q's", "discarded"},
 	} {
 		got := written(t, finishedSweep(t, study+metrics), "brief")

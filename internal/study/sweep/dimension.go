@@ -65,6 +65,9 @@ func (d *Dimension) quotaQueue() string {
 	return text.OneLine(steps[1].Name)
 }
 
+// IsQuota reports whether the axis sets a queue's quota of GPUs, and has the usual title for that.
+func (d *Dimension) IsQuota() bool { return d.quotaQueue() != "" }
+
 func (d *Dimension) isTimeout() bool {
 	setsTimeout := slices.Contains(d.Paths, "waitForPodsReady.timeout") || slices.Contains(d.Paths, "waitForPodsReady")
 	return d.Role == ChoiceRole && setsTimeout

@@ -47,7 +47,12 @@ func (sp *Space) ignoresLimitsOf(s, subject *Setup) bool {
 }
 
 // Apart tells a setup from some others in a sentence, as "under Kueue (16 nodes)" or "today". It is "" if all are alike.
-func (sp *Space) Apart(s *Setup, others []*Setup) string {
+func (sp *Space) Apart(s *Setup, others []*Setup) string { return sp.apart(s, others, "under ") }
+
+// NameApart is Apart for a label, which has no preposition before a policy.
+func (sp *Space) NameApart(s *Setup, others []*Setup) string { return sp.apart(s, others, "") }
+
+func (sp *Space) apart(s *Setup, others []*Setup, beforePolicy string) string {
 	if sp.IsToday(s) && !sp.ComparesPolicies() {
 		return "today"
 	}
@@ -61,9 +66,9 @@ func (sp *Space) Apart(s *Setup, others []*Setup) string {
 	case sp.IsRecommended(s):
 		words = append(words, "after the recommended changes")
 	case sp.isPacked(s):
-		words = append(words, "under "+ranking.WithPacking(s.Scheduler()))
+		words = append(words, beforePolicy+ranking.WithPacking(s.Scheduler()))
 	case slices.Contains(differing, policy):
-		words = append(words, "under "+sp.gridLabel(policy, s))
+		words = append(words, beforePolicy+sp.gridLabel(policy, s))
 	}
 
 	switch settings := slices.DeleteFunc(differing, (*Dimension).IsPolicy); {

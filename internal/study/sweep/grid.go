@@ -152,7 +152,7 @@ func (r *Review) gridAs(layout Layout) *answer.Grid {
 	all := r.marks()
 	grid := r.gridWith(layout, all)
 	if len(r.flagged) > 0 {
-		grid.FlaggedBy = r.flaggedBy
+		grid.FlaggedBy, grid.WithoutFlags = r.flaggedBy, r.withoutFlags
 		grid.Unflagged = r.gridWith(layout, lists.Filter(all, func(m mark) bool { return m.sign != flagMark }))
 	}
 	return grid

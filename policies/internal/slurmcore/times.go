@@ -42,7 +42,7 @@ func AssumedTimes(cfg *sim.Config, defaultTime string, hasOther func(*workloads.
 	if without == cfg.NumJobs() { // without a count, because another seed may draw another number
 		jobs = "every job"
 	}
-	return []string{fmt.Sprintf("assumes a requested time of %s (defaultTime) for %s, as none is given", defaultTime, jobs)}
+	return []string{fmt.Sprintf("gangplan assumes a requested time limit of %s (defaultTime) for %s, because your input gives none", defaultTime, jobs)}
 }
 
 // Halve returns 2^-x for x >= 0. math.Exp2 differs between processors in its last bit.
