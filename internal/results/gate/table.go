@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -227,7 +226,7 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 	p.Outcome.write(terminal{out}, o)
 	shown, more := p.shown(o, g.Updated)
 	if len(shown) > 0 {
-		writeMetrics(out, g.header(shown), g.lines(shown))
+		out.Table(g.header(shown), g.lines(shown))
 	}
 	if more > 0 {
 		out.Printf("  and %s more: --verbose\n", text.Number(float64(more), 0))
@@ -236,17 +235,6 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 		p.Parting.write(out)
 	}
 	out.Printf("\n")
-}
-
-// writeMetrics gives up the indent of the rows if they do not fit, since the name of a metric cannot be wrapped.
-func writeMetrics(out *tableprint.Printer, header []string, lines []tableprint.Line) {
-	rows := lists.Map(lines, func(l tableprint.Line) []string { return l.Row(len(header)) })
-	if tableprint.Width(header, rows) > out.TextWidth() {
-		for i := range lines {
-			lines[i].Label = strings.TrimLeft(lines[i].Label, " ")
-		}
-	}
-	out.Table(header, lines)
 }
 
 // showsParting leaves the first difference out where the outcome decides, since any edit has one.

@@ -36,8 +36,8 @@ func lackOfSpeeds(candidates []Candidate) string {
 				return "There is no winner, because the scenarios do not take the durations to be measured on the same GPU model. " +
 					"Give all of them the same reference.gpuModel, and speeds."
 			}
-			return fmt.Sprintf("gangplan cannot compare the GPU models %s without their speeds: jobs are assumed to run equally fast on each. "+
-				"State them in the scenario, as in reference: {gpuModel: %s} and speeds: {%s: 1, %s: 2}.",
+			return fmt.Sprintf("gangplan cannot compare the GPU models %s without their speeds, so it assumes that jobs run equally fast on each. "+
+				"State the speeds in the scenario, as in reference: {gpuModel: %s} and speeds: {%s: 1, %s: 2}.",
 				Few(models), models[0], models[0], models[len(models)-1])
 		}
 	}
