@@ -167,11 +167,11 @@ func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
 	}
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
-	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "blue=16 and red=16") {
+	if strings.Contains(headline, "starts empty") || strings.Contains(headline, "on an empty cluster. If") || !strings.Contains(headline, "blue=16 and red=16") {
 		t.Error(headline)
 	}
 	_, headline = briefOf(t, "plan holds.csv.gz --nodes 12x8")
-	if strings.Count(headline, "come from a larger cluster") != 1 {
+	if strings.Count(headline, "comes from a larger cluster") != 1 {
 		t.Error(headline)
 	}
 }
