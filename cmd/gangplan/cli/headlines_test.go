@@ -61,14 +61,14 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	write(t, "log.csv", "id,submit_seconds,start_seconds,duration_seconds,gpus\na,0,7200,60,8\nb,600,9000,60,8\n")
 	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
-	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": true, "compare b a": false} {
+	for _, line := range []string{"report a", "report a b", "compare a b", "report b", "compare b a"} {
 		headline := headlineFor(t, line)
 		if strings.HasPrefix(line, "compare ") {
 			table, _ := gangplan(t, 0, strings.Fields(line+" -o table")...)
 			headline = headlineOf(table)
 		}
 		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "<dd>Poor") || strings.Contains(headline, "not hold for your cluster")
-		if doubtsReplay != want {
+		if !doubtsReplay {
 			t.Errorf("%s: %s", line, headline)
 		}
 	}

@@ -62,7 +62,7 @@ func TestTheCandidatesOfASearchResolveTheirJobsOnce(t *testing.T) {
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	resolutions := map[sim.JobSource]bool{}
-	for _, demand := range []string{"1", "1.5"} {
+	for _, demand := range []string{"1", "2"} {
 		for _, sets := range candidates {
 			f := siteWith(t, sets+";scale.demand="+demand)
 			all.Go(func() {
