@@ -137,7 +137,7 @@ func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
 	advised := ranking.Choice(f)
 	marked := withMark(rows, advised, ranking.RecommendedRow)
 	if closest := ranking.ClosestToLog(f); closest != advised {
-		marked = withMark(marked, closest, "closest to the log")
+		marked = withMark(marked, closest, "like today")
 	}
 
 	c := Comparison(marked)
