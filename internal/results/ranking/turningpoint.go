@@ -105,9 +105,9 @@ func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sente
 		return nil
 	}
 	if narrow.Flows > 0 {
-		gain := fmt.Sprintf("Topology pays on Ethernet with hashed routes: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays))
-		return append(answer.Reservation.Of(gain, "gangplan does not recommend topology, because it has only guessed that network."),
-			answer.Remedy.Of(fmt.Sprintf("If it is yours, give --set fabric.flows=%d.", narrow.Flows))...)
+		gain := fmt.Sprintf("If your network is ordinary Ethernet, topology does better still: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays))
+		return append(answer.Reservation.Of(gain, "You have not stated your network, so gangplan does not recommend topology yet."),
+			answer.Remedy.Of(fmt.Sprintf("To state that network, give --set fabric.flows=%d.", narrow.Flows))...)
 	}
 	ratio := ratioText(narrow.Oversubscription)
 	return answer.Reservation.Of(
