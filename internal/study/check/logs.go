@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
@@ -73,8 +75,18 @@ func (l *Logs) Review(ctx context.Context, o Options) (*gate.Report, error) {
 		if err := judge(ctx, &review, log.Before, log.After, o, true); err != nil {
 			return nil, fmt.Errorf("%s: %w", log.File, err)
 		}
+		review.Findings = append(review.Findings, poorMatchOf(log.Name, &review)...)
 		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: log.Name, File: log.File, Review: &review})
 	}
 	g.Finish()
 	return g, nil
+}
+
+// poorMatchOf says that the replay of a log misses its recorded waits. The report on several logs has no line Match for each.
+func poorMatchOf(name string, r *gate.Review) notice.List {
+	if r.Match == nil || r.Match.Match != metrics.PoorMatch || notice.List(r.Findings).Has(gate.OverstatedWaits) {
+		return nil
+	}
+	note := notice.Doubt(notice.PoorMatch, "before the change, the replay of %s matches its logged waits poorly, so its result may not hold for your cluster", name)
+	return notice.List{note.WithRemedy(". ", "Check that the nodes and the manifests are the ones that ran the log")}
 }

@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -72,6 +74,15 @@ func TestAnotherHashPassesOnlyWithEqualResults(t *testing.T) {
 			if g.Passed != c.passes || isRefused == c.passes {
 				t.Errorf("%s with %+v: passed = %v and refused = %v, want a pass = %v", name, o, g.Passed, isRefused, c.passes)
 			}
+		}
+	}
+}
+
+func TestTheReportOnLogsNamesAPoorMatch(t *testing.T) {
+	for match, want := range map[string]bool{metrics.PoorMatch: true, "good": false} {
+		notes := poorMatchOf("month", &gate.Review{Match: &metrics.LogCheck{Match: match}})
+		if notes.Has(notice.PoorMatch) != want {
+			t.Errorf("after a %s match the notes are %v, want one on the match: %v", match, notes, want)
 		}
 	}
 }
