@@ -13,7 +13,7 @@ import (
 )
 
 // NeededRow labels the smallest size that meets the targets.
-const NeededRow = "needed"
+const NeededRow = "the minimum"
 
 // notAsLogged is the verdict on a size of which Point.OnlyFirstMisses holds.
 const notAsLogged = "not in replay 1"

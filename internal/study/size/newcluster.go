@@ -127,19 +127,20 @@ func (s *search) listShares(p *Purchase) error {
 	return nil
 }
 
-// wholeSentences lead with the headroom, since sizes for made-up jobs often fall short of real logs with the same mean demand.
+// wholeSentences name the size with headroom at once, since sizes for made-up jobs often fall short of real logs with the same mean demand.
 func (f *PolicyResult) wholeSentences(q *Question) conclusion {
-	p := f.Purchase
-	nodes := text.Count(p.Nodes(), "node")
-	if p.Cost != nil {
-		nodes += fmt.Sprintf(" (%s in 30 days)", tableprint.Money(*p.Cost, p.Currency))
+	p, fewest := f.Purchase, text.Count(f.sufficient.Nodes(), "node")
+	need := fmt.Sprintf("You need at least %s, or %d to be safer.", fewest, p.Nodes())
+	reasons := []string{fmt.Sprintf("The safer size has %s headroom, because real demand is less even than these jobs.", PercentOf(p.Headroom))}
+	if p.Nodes() == f.sufficient.Nodes() {
+		need = fmt.Sprintf("You need at least %s.", fewest)
+		reasons = []string{"Real demand is less even than these jobs, and so may need more."}
 	}
-	need := fmt.Sprintf("You need %s with %s headroom, as real demand is less even than these jobs.", nodes, PercentOf(p.Headroom))
-	if p.Headroom == 0 {
-		need = fmt.Sprintf("You need at least %s, as real demand is less even than these jobs.", nodes)
+	if p.Cost != nil {
+		reasons = append(reasons, fmt.Sprintf("A cluster of %s costs %s in 30 days.", text.Count(p.Nodes(), "node"), tableprint.Money(*p.Cost, p.Currency)))
 	}
 
-	c := decided(need, f.firstValue(q, f.sufficient).Sentences(answer.Figures)...)
+	c := decided(need, append(answer.Reservation.Of(reasons...), f.firstValue(q, f.sufficient).Sentences(answer.Figures)...)...)
 	if p.shares != nil {
 		quotas := lists.Map(p.shares, func(s quotagap.RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
 		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Nodes(), "node")))

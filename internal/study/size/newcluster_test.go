@@ -52,7 +52,7 @@ func TestANewClusterIsBoughtWhole(t *testing.T) {
 	if p := f.Purchase; f.Today != nil || p.Today != 0 || p.Difference != nodes || *p.Cost != float64(nodes)*10*720 {
 		t.Errorf("today = %+v, purchase = %+v, want no today and the price of all %d nodes", f.Today, p, nodes)
 	}
-	if lead := fmt.Sprintf("You need %d nodes", nodes); !strings.HasPrefix(a.Opening.Headline[0], lead) {
+	if lead := fmt.Sprintf("You need at least %d nodes, or %d to be safer.", f.sufficient.Nodes(), nodes); !strings.HasPrefix(a.Opening.Headline[0], lead) {
 		t.Errorf("headline = %q, want it to begin with %q", a.Opening.Headline, lead)
 	}
 }

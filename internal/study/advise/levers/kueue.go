@@ -80,7 +80,7 @@ func switchQueueingStrategy(s *Setup) *Edit {
 	from, to := bestEffortFIFO, strictFIFO
 	e := &Edit{Text: "Admit jobs strictly in order (StrictFIFO), so that small ones do not pass large ones.",
 		Action: "admit jobs strictly in order",
-		Caveat: "One job that can never be admitted, such as one above the quota, then stops its whole queue until someone removes it."}
+		Caveat: "In strict order, one job that can never be admitted, such as one above the quota, stops its whole queue until someone removes it."}
 	if slices.ContainsFunc(s.Config.Queues, s.isStrict) {
 		from, to = to, from
 		e = &Edit{Text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO).", Action: "let jobs pass one that cannot start"}
