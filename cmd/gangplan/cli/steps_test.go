@@ -35,7 +35,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		if want := "| " + strings.Join(delays, " | ") + " |\n"; !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)
 		}
-		if !strings.Contains(strings.Join(strings.Fields(brief), " "), turningPoints[i]) || !strings.Contains(page, "at about 8:1 uplinks on Venus. On Philly it gains only minutes, even at 16:1") {
+		if !strings.Contains(strings.Join(strings.Fields(brief), " "), turningPoints[i]) || !strings.Contains(page, []string{"(8:1 uplinks)", "even at 16:1"}[i]) {
 			t.Errorf("the page or the brief has another turning point than %s:\n%s", turningPoints[i], brief)
 		}
 		lead, _, _ := strings.Cut(brief, "all-reduce") // in the table's header
