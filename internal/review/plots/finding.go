@@ -227,7 +227,7 @@ func (c comparison) change() string {
 	if after.value > before.value {
 		verb, amount = "rise", "more"
 	}
-	if c.verb == "is" {
+	if c.verb == "is" || c.verb == "averages" {
 		verb += "s"
 	}
 
