@@ -81,7 +81,7 @@ func sizesOf(a answer.Result) (must, may []int) {
 
 func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 	if testing.Short() {
-		t.Skip("asks eleven questions")
+		t.Skip("asks twelve questions")
 	}
 	const sample, target = " docs/guides/month.csv --nodes 3x4x8 ", " --target p95<=6h"
 	t.Chdir(scratchCheckout(t))
@@ -103,6 +103,9 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 	at := func(position int) func([]answer.Row) int { return func([]answer.Row) int { return position } }
 	advised := func(rows []answer.Row) int {
 		return slices.IndexFunc(rows, func(row answer.Row) bool { return row.Advised })
+	}
+	doubled := func(rows []answer.Row) int {
+		return slices.IndexFunc(rows, func(row answer.Row) bool { return row.Policy == "gang" && row.Values["demand"] == "2" })
 	}
 	under := func(policy string) func([]answer.Row) int {
 		return func(rows []answer.Row) int {
@@ -126,6 +129,8 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 			panels: 3, marksSizes: true, has: []deck.Kind{deck.GainsSlide, deck.StepsSlide}},
 		"grid": {command: "sweep" + sample + "--policy kueue --vary nodes=12,18 --vary demand.llm=1,1.5 --steps=false --replays 1" + target, figure: expectedWait, before: at(0), after: advised,
 			panels: 1},
+		"demand-and-policy": {command: "sweep" + sample + "--vary demand=1,2 --vary policy=kueue,volcano --steps=false --replays 1 --target p95<=20h", figure: expectedWait,
+			before: under("gang"), after: doubled, panels: 1},
 		"plan": {command: "plan" + sample + "--policy kueue --price 2.50" + target, figure: expectedWait, before: at(0), after: advised,
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.OptionsSlide, deck.GainsSlide, deck.CausesSlide}, lacks: []deck.Kind{deck.StepsSlide}},
 		"size": {command: "size" + sample + "--policy kueue" + target, figure: expectedWait, before: at(0), after: advised,

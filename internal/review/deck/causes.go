@@ -35,6 +35,9 @@ func (r Result) causes() *Slide {
 	if base == nil || base.Idle == nil || len(base.Idle.Causes) == 0 { // a stored result may have been edited
 		return nil
 	}
+	if hardlyWaits(check) {
+		return nil
+	}
 	const roundsToZero = 0.005
 	causes := lists.Filter(base.Idle.Causes, func(c metrics.IdleCause) bool { return c.Share > roundsToZero })
 	names, shares := lists.Map(causes, func(c metrics.IdleCause) string { return c.Cause }), lists.Map(causes, func(c metrics.IdleCause) float64 { return c.Share })

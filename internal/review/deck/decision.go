@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -22,12 +23,15 @@ func wordCount(texts ...string) int { return len(strings.Fields(strings.Join(tex
 func (r Result) decision() *Slide {
 	parts := r.Answer.ForSlides().Slide(plots.PremiseCodes...)
 	s := &Slide{Kind: AnswerSlide, Title: r.subject(), Tiles: r.Tiles(), Chart: r.FirstChart(), Foot: r.subject()}
-	if s.Chart == nil {
+	s.Terms = r.termsOfFirst(s)
+	switch {
+	case r.isOutgrown():
+		s.Table, s.Terms = r.outgrownTable(), ""
+	case s.Chart == nil:
 		s.Table = tableOf(r.briefTable())
-	} else {
+	default:
 		s.Foot = r.footOf(s.Chart)
 	}
-	s.Terms = r.termsOfFirst(s)
 	if parts.Headline == nil {
 		return s
 	}
@@ -39,11 +43,27 @@ func (r Result) decision() *Slide {
 	}
 	if r.IsNewCluster {
 		words = append(words, "The jobs are made up.")
-	} else if r.schedule() != nil {
+	} else if r.schedule() != nil && !r.isOutgrown() {
 		words = append(words, "The rate of growth is an assumption, and is not taken from the log.")
 	}
 	s.Title, s.Words, s.Foot = parts.Headline[0].Text, plots.JoinSentences(words...), plots.JoinSentences(append(premises, s.Foot)...)
 	return s
+}
+
+// isOutgrown reports whether the headline rejects its own schedule, since later jobs of the log already miss the target.
+func (r Result) isOutgrown() bool {
+	months := r.schedule()
+	return months != nil && months[0].IsOutgrown
+}
+
+// outgrownTable stands in for a chart. The result has only the weeks of the chosen period, and those do not show the obstacle.
+func (r Result) outgrownTable() *figure.Table {
+	jobs := "an earlier part of the log"
+	if period := r.Answer.Brief.Scope.Period; period != nil {
+		jobs = period.JobsInWords()
+	}
+	row := []string{"The schedule rests only on " + jobs + ".", "Make the plan again from the later jobs of the log, before you decide what to buy."}
+	return &figure.Table{Header: []string{"what is wrong", "what to do"}, Rows: [][]string{row}, Words: 2, IsAiry: true}
 }
 
 // divideHeadline returns the sentences after the title that the first slide has under its title, those that it has in its foot, and
@@ -82,6 +102,8 @@ func (r Result) FirstChart() *plots.Chart {
 	}
 
 	switch {
+	case r.isOutgrown():
+		return nil
 	case own != nil && own.MustLead:
 		return own
 	case r.causeLeads():

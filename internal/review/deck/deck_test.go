@@ -379,3 +379,95 @@ func TestTheTeamsSayWhyAPartlyUsedQuotaMakesJobsWait(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOutgrownScheduleShowsNoPurchase(t *testing.T) {
+	for _, isOutgrown := range []bool{false, true} {
+		r := resultWithRows("plan", 2)
+		r.Answer.Brief.Schedule = &answer.ScheduleTable{Leads: true}
+		r.Answer.Brief.Scope.Purchases = []answer.DatedPurchase{{By: "month 1", Nodes: new(33), NodesToBuy: new(8), IsOutgrown: isOutgrown}}
+		if s := r.decision(); (s.Chart == nil) != isOutgrown || (s.Tiles == nil) != isOutgrown || (s.Table != nil) != isOutgrown {
+			t.Errorf("outgrown: %t; the first slide is %+v", isOutgrown, s)
+		}
+	}
+}
+
+func TestWaitsOfZeroHaveNoPanel(t *testing.T) {
+	for wait, want := range map[float64]int{0: 1, 60: 2} {
+		r := resultWithRows("plan", 2)
+		for i := range r.LookBack.Months {
+			r.LookBack.Months[i].WaitP95 = &wait
+		}
+		r.LookBack.WeeksOfAll = r.LookBack.Weeks
+		if weeks, teams := len(r.period().Chart.Panels), len(r.teams().Chart.Panels); weeks != want || teams != want {
+			t.Errorf("with waits of %gs, the weeks have %d panels and the teams %d, want %d", wait, weeks, teams, want)
+		}
+	}
+}
+
+func TestTheSlideOfTrustHasEveryCaveatThatCouldReverseTheAnswer(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.Answer.Brief.Check = &metrics.LogCheck{Match: "good"}
+	r.Answer.Findings = notice.Findings{notice.Warning(notice.GroupsMiss, "Settled."), notice.KindNotModelled.Note("qos", "the QOS")}
+	if s := r.trust(); s.Title != trustTitle(r.Answer) || len(s.Table.Rows) != 2 || !strings.Contains(s.Table.Rows[0][0], "QOS") {
+		t.Errorf("with lesser caveats, the slide has %q over %q", s.Title, s.Table.Rows)
+	}
+
+	grave := []string{"First.", "Second.", "Third.", "Fourth."}
+	r.Answer.Findings = append(r.Answer.Findings, notice.Each("grave", notice.MayReverse, grave...)...)
+	s := r.trust()
+	if got := lists.Map(s.Table.Rows, func(row []string) string { return row[0] }); !slices.Equal(got[:len(grave)], grave) || s.Title == trustTitle(r.Answer) {
+		t.Errorf("the slide has %q over %q, want a warning over %q", s.Title, got, grave)
+	}
+}
+
+func TestAPoorMatchOffersNoSmallerCluster(t *testing.T) {
+	for match, want := range map[string]int{"good": 3, "poor": 2} {
+		r := resultWithRows("plan", 3)
+		r.Answer.Brief.Check = &metrics.LogCheck{Match: match}
+		r.Answer.Brief.Table.Rows[1].Nodes = 6
+		if s := slideOf(Review{r}, OptionsSlide); len(s.Table.Rows) != want || strings.Contains(s.Words, doNotResize) != (match == "poor") {
+			t.Errorf("%s: %q stands over %q, want %d rows", match, s.Words, s.Table.Rows, want)
+		}
+	}
+}
+
+func TestTheSlideOfTheGainsNamesAnOptionThatHasMoreThanTheHeadline(t *testing.T) {
+	for name, c := range map[string]struct {
+		plan    plan.Plan
+		isNamed bool
+		before  string
+	}{
+		"a plain purchase":   {plan.Plan{}, false, "today"},
+		"the changes may do": {plan.Plan{Findings: notice.Findings{{Code: "rests-on-correction"}}}, true, "today"},
+		"a what-if":          {plan.Plan{WhatIf: &plan.WhatIf{}}, true, "today, without the what-if"},
+	} {
+		r := withTeams(resultWithRows("plan", 2, "borrowing"), 2)
+		r.Plan = &c.plan
+		r.Plan.Kind = answer.ChangeAndBuy
+		s := r.gains()
+		if before := s.Chart.Panels[0].Bars.Layers[0].Name; strings.Contains(s.Title, "plan1") != c.isNamed || before != c.before {
+			t.Errorf("%s: %q compares with %q, want %q", name, s.Title, before, c.before)
+		}
+	}
+}
+
+func TestOnlyAPolicyThatNamesARowIsExplained(t *testing.T) {
+	rows := []answer.Row{{Name: "Kueue", Policy: "gang"}, {Name: "per-pod with packing", Policy: "per-pod"}}
+	got := Result{Answer: &answer.Answer{Brief: &answer.Brief{Rows: rows}}}.termsOfPolicies()
+	if want := []term{policyTerms["per-pod"]}; !slices.Equal(got, want) {
+		t.Errorf("terms = %v, want %v", got, want)
+	}
+}
+
+func TestNoTextStandsBesideAWideTableInMarkdown(t *testing.T) {
+	for columns, isWide := range map[int]bool{3: false, 6: true} {
+		cells := slices.Repeat([]string{"cell"}, columns)
+		document, _ := Markdown([]*Slide{{Title: "Title", Words: "Words.", Foot: "Foot.", Table: &figure.Table{Header: cells, Rows: [][]string{cells}}}}, "")
+		table := strings.Index(document, "|")
+		for _, words := range []string{"Words.", "Foot."} {
+			if at := strings.Index(document, words); at < 0 || (at > table) != isWide {
+				t.Errorf("with %d columns, %q has the wrong place:\n%s", columns, words, document)
+			}
+		}
+	}
+}

@@ -27,6 +27,8 @@ func tile(label, value, note string) figure.Tile {
 // which the headline is about. A figure that the log cannot tell has no tile.
 func (r Result) Tiles() []figure.Tile {
 	switch ruling := r.ruling(); {
+	case r.isOutgrown(): // the waits of the chosen period would reassure
+		return nil
 	case r.Answer.Lead() == answer.CauseLeads && ruling.Kind == answer.CannotTell:
 		return logFigures(r.Answer.Brief.Check)
 	case r.Plan != nil:
@@ -84,6 +86,9 @@ func (r Result) sweepFigures() []figure.Tile {
 	review, m := r.Sweep, r.Sweep.Leading()
 	if review.ChoiceLeads() || review.HidesLeading() {
 		m = sweep.WorkDelay
+	}
+	if demands := review.PairOfDemands(); demands != nil {
+		return lists.Map(demands, func(s *sweep.Setup) figure.Tile { return tile(m.Title, m.Text(s), s.Name) })
 	}
 	pair := review.Pair()
 	own := tile(m.Title, m.Text(pair[0]), pair[0].Name)

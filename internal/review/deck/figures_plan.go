@@ -185,15 +185,23 @@ func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Ti
 	if len(sized) == 0 || sized[0].NodesToBuy == nil { // a stored plan may have been edited
 		return nil
 	}
-	first, last := sized[0], sized[len(sized)-1]
-	for _, month := range sized {
-		if file.Or(month.NodesToBuy, 0) > 0 {
-			last = month
-		}
+	first, last := sized[len(sized)-1], sized[len(sized)-1]
+	if buying := lists.Filter(sized, func(month answer.DatedPurchase) bool { return file.Or(month.NodesToBuy, 0) > 0 }); buying != nil {
+		first, last = buying[0], buying[len(buying)-1]
 	}
-	now := tile("nodes to buy first", strconv.Itoa(*first.NodesToBuy), "for "+text.Count(*first.Nodes, "node")+" in all, by "+dayOf(first.By))
+	inAll := func(month answer.DatedPurchase) string {
+		return "for " + text.Count(*month.Nodes, "node") + " in all, by " + dayOf(month.By)
+	}
+	now := tile("nodes to buy first", strconv.Itoa(file.Or(first.NodesToBuy, 0)), inAll(first))
+	if file.Or(first.NodesToBuy, 0) == 0 {
+		now.Label = "nodes to buy"
+	}
 	if last.AddedCost == nil {
 		return []figure.Tile{now, tile("nodes in all by "+dayOf(last.By), strconv.Itoa(*last.Nodes), "no price was given")}
 	}
-	return []figure.Tile{now, tile("monthly cost of all purchases", tableprint.Money(*last.AddedCost, currency), "for "+text.Count(*last.Nodes, "node")+" in all, by "+dayOf(last.By))}
+	cost := tile("monthly cost of all purchases", tableprint.Money(*last.AddedCost, currency), inAll(last))
+	if end := sized[len(sized)-1]; end.AddedCostWithHeadroom != nil && file.Or(end.NodesWithHeadroom, 0) > *last.Nodes {
+		cost.Note += fmt.Sprintf("; %s for the safer %d", tableprint.Money(*end.AddedCostWithHeadroom, currency), *end.NodesWithHeadroom)
+	}
+	return []figure.Tile{now, cost}
 }

@@ -1,6 +1,7 @@
 package deck
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -79,5 +80,19 @@ func TestAPurchaseForAWhatIfIsSetAgainstThatWhatIf(t *testing.T) {
 	p.AsIs = &plan.Sizing{Curve: []plan.Point{{Nodes: 8, Wait: new(72000.0)}}}
 	if got := planFigures(p, answer.Ruling{NodesToBuy: p.Nodes.ToBuy}); got[0].Value != "20h" || got[1].Value != "30m" {
 		t.Errorf("figures = %v, want 20h with the what-if and 30m after the purchase", got)
+	}
+}
+
+func TestTheFirstFigureOfAScheduleIsItsFirstPurchase(t *testing.T) {
+	months := []answer.DatedPurchase{
+		{By: "month 1", Nodes: new(12), NodesToBuy: new(0)},
+		{By: "month 2", Nodes: new(13), NodesToBuy: new(1), AddedCost: new(100.0), NodesWithHeadroom: new(16), AddedCostWithHeadroom: new(400.0)},
+	}
+	got := scheduleFigures(months, "")
+	if diff := cmp.Diff(scheduleFigures(months[1:], ""), got); diff != "" || got[0].Value != "1" || !strings.Contains(got[1].Note, "400") {
+		t.Errorf("figures = %v, want 1 node and the safer cost of 400:\n%s", got, diff)
+	}
+	if got := scheduleFigures(months[:1], "")[0].Value; got != "0" {
+		t.Errorf("a schedule without purchases buys %s nodes", got)
 	}
 }

@@ -29,7 +29,7 @@ func (r Result) gains() *Slide {
 	if !teams.IsOfWhatIf {
 		advised := answer.AdvisedRow(r.Answer.Result().Rows, ruling)
 		changesNothing := advised == nil || advised.IsBase || r.hasEarlierStep()
-		if check := r.Answer.Brief.Check; changesNothing || check != nil && record.Match(check.Match) == record.Poor {
+		if changesNothing || r.matchesPoorly() {
 			return nil
 		}
 	}
@@ -37,8 +37,14 @@ func (r Result) gains() *Slide {
 	c := r.gainsChart()
 	s := &Slide{Kind: GainsSlide, Title: r.gainsTitle(), Chart: c, Terms: meaningsOf(p95Wait, jobDelay), Foot: r.footOf(c)}
 	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.onLosingJobs())
+	if r.teamsLackWhatIf() {
+		s.Words = plots.JoinSentences("The chart compares this option with today's cluster without the what-if, and not with the what-if alone.", s.Words)
+	}
 	return s
 }
+
+// teamsLackWhatIf reports whether only the second side of the teams has the what-if. A plan stores the teams of today's cluster.
+func (r Result) teamsLackWhatIf() bool { return r.Plan != nil && r.Plan.WhatIf != nil }
 
 // teamNoun is the word for one of the teams of a simulation.
 func (r Result) teamNoun() string {
@@ -62,7 +68,10 @@ func (r Result) teamsThat(outcome answer.TeamOutcome) []answer.TeamChange {
 
 // changeOfTeams names the change by which the teams of the answer gain or lose.
 func (r Result) changeOfTeams() string {
+	advised := answer.AdvisedRow(r.Answer.Result().Rows, r.ruling())
 	switch {
+	case advised != nil && (r.triesChangesFirst() || r.teamsLackWhatIf()): // the row has more than the headline recommends now
+		return `the option "` + advised.Name + `"`
 	case !r.Answer.Brief.Teams.IsOfWhatIf:
 		return "the recommended option"
 	case r.Effect != nil:
@@ -131,7 +140,10 @@ func (r Result) gainsChart() *plots.Chart {
 			before = base.Name
 		}
 		if r.Sweep != nil && base != nil {
-			before += answer.TodayMark
+			before = "today: " + base.Name
+		}
+		if r.teamsLackWhatIf() {
+			before = "today, without the what-if"
 		}
 	} else if r.Effect != nil && r.Effect.InsteadOf != "" {
 		before = "with " + r.Effect.InsteadOf
@@ -164,6 +176,10 @@ func (r Result) gainsChart() *plots.Chart {
 	}
 
 	c := plots.NewChart("Who gains and who loses with "+r.changeOfTeams(), "", waits, delays)
+	if layers := waits.Bars.Layers; !slices.ContainsFunc(slices.Concat(layers[0].Texts, layers[1].Texts), func(wait string) bool { return wait != tableprint.Rounded(0) }) {
+		delays.Bars.Categories = waits.Bars.Categories
+		c.Panels = []figure.Panel{delays}
+	}
 	c.Columns, c.Topic = len(c.Panels), plots.OnTeams
 	if row := decidedRow(result); row != nil && row.Replays > 1 {
 		c.Basis = fmt.Sprintf("The figures are means of %d replays.", row.Replays)

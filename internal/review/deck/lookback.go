@@ -280,7 +280,7 @@ func weeklyWaitsPanel(weeks history, use figure.Panel) *figure.Panel {
 			longest = max(longest, point.Y)
 		}
 	}
-	if line.Marks == nil {
+	if longest == 0 {
 		return nil
 	}
 
@@ -312,6 +312,9 @@ func (r Result) teams() *Slide {
 	shown := names[:min(len(names), mostTeams, mostMonthBars/len(months))]
 
 	c := plots.NewChart("The teams, by month", "", teamPanels(months, shown, r.LookBack.Currency)...)
+	if len(c.Panels) == 0 {
+		return nil
+	}
 	c.Columns = len(c.Panels)
 	c.Panels[0].Bars.Categories = shown
 
@@ -370,11 +373,11 @@ func teamPanels(months history, teams []string, currency string) (panels []figur
 	return panels
 }
 
-// monthBars has a layer for each month, the latest in the darkest shade. It is nil if no team has the figure.
+// monthBars has a layer for each month, the latest in the darkest shade. It is nil unless the figure is above zero for some team.
 func monthBars(months history, teams []string, of func(lookback.Row) *float64, write func(float64) string) *figure.Bars {
 	const hoursOfShortestMonth = 28 * 24
 	bars := &figure.Bars{Grouped: true, Categories: make([]string, len(teams))}
-	isKnown := false
+	hasBar := false
 	for at, month := range months {
 		layer := figure.Layer{Name: monthName(month[0].Period), Color: monthColor(at, len(months)), Values: make([]float64, len(teams)), Texts: make([]string, len(teams))}
 		if month[0].Hours < hoursOfShortestMonth-1 { // a change of the clocks takes an hour
@@ -385,12 +388,12 @@ func monthBars(months history, teams []string, of func(lookback.Row) *float64, w
 		}
 		for i, team := range teams {
 			if figure := of(rowOfTeam(month, team)); figure != nil {
-				layer.Values[i], layer.Texts[i], isKnown = *figure, write(*figure), true
+				layer.Values[i], layer.Texts[i], hasBar = *figure, write(*figure), hasBar || *figure > 0
 			}
 		}
 		bars.Layers = append(bars.Layers, layer)
 	}
-	if !isKnown {
+	if !hasBar {
 		return nil
 	}
 	return bars

@@ -48,6 +48,10 @@ func Markdown(slides []*Slide, folder string) (document string, pictures []Pictu
 			continue
 		}
 		blocks = append(blocks, "# "+escaped(s.Title))
+		if s.Chart == nil && s.Tiles == nil && s.Table != nil && len(s.Table.Header) > mostColumnsBesideText {
+			blocks = append(blocks, wideTableBlocks(s)...)
+			continue
+		}
 		say(s.Words)
 
 		var items []string
@@ -83,6 +87,30 @@ func Markdown(slides []*Slide, folder string) (document string, pictures []Pictu
 	return strings.Join(blocks, "\n\n") + "\n\n", pictures
 }
 
+// mostColumnsBesideText is the number above which PowerPoint breaks the words of a table that shares its slide with text.
+const mostColumnsBesideText = 4
+
+// wideTableBlocks gives a table the whole width of its slide, since pandoc gives all columns one width in PowerPoint, whatever the
+// dashes under the header say. The words of the slide become the caption, and its foot becomes the speaker's notes.
+func wideTableBlocks(s *Slide) []string {
+	const lettersOfSlide, mostLinesAboveCaption = 100, 11
+	lines := 0
+	for _, row := range s.Table.Rows {
+		lines += 1 + utf8.RuneCountInString(row[0])*len(row)/lettersOfSlide
+	}
+
+	blocks, foot := []string{pipeTable(s.Table)}, plots.JoinSentences(s.Terms, s.Foot)
+	if lines > mostLinesAboveCaption { // the caption has a fixed place, and would cover some rows
+		foot = plots.JoinSentences(s.Words, foot)
+	} else if s.Words != "" {
+		blocks = append(blocks, "Table: "+escaped(s.Words))
+	}
+	if foot != "" {
+		blocks = append(blocks, `<div class="notes">`, escaped(foot), "</div>")
+	}
+	return blocks
+}
+
 // appendixBlocks writes a slide of the appendix as a table of one column, since pandoc gives all columns one width, and gives a list
 // very large type. Even the type of a table is larger than in the PDF, so a long table continues on further slides.
 func appendixBlocks(s *Slide) (blocks []string) {
@@ -98,14 +126,24 @@ func appendixBlocks(s *Slide) (blocks []string) {
 		notes = append(slices.Clip(notes), figure.Note{Label: "Input", Text: s.Foot})
 	}
 
-	lines := mostLines
-	for _, n := range notes {
-		cell := escaped(n.Text)
-		if n.Label != "" {
-			cell = "**" + escaped(n.Label) + ":** " + cell
+	cells := lists.Map(notes, func(n figure.Note) string {
+		if n.Label == "" {
+			return escaped(n.Text)
 		}
-		own := 1 + utf8.RuneCountInString(cell)/lettersOfLine
-		if lines+own > mostLines {
+		return "**" + escaped(n.Label) + ":** " + escaped(n.Text)
+	})
+	linesOf := func(cell string) int { return 1 + utf8.RuneCountInString(cell)/lettersOfLine }
+	all := 0
+	for _, cell := range cells {
+		all += linesOf(cell)
+	}
+	pages := max(1, (all+mostLines-1)/mostLines)
+	evenShare := (all + pages - 1) / pages // so that the last slide has more than a row
+
+	lines := mostLines
+	for _, cell := range cells {
+		own := linesOf(cell)
+		if lines+own > mostLines || lines >= evenShare {
 			blocks, lines = append(blocks, "# "+escaped(s.Title), "| "+heading+" |\n|:--|"), 0
 		}
 		blocks[len(blocks)-1] += "\n| " + cell + " |"

@@ -42,6 +42,9 @@ func tableOf(table answer.BriefTable) *figure.Table {
 func (all Review) options(first *Slide) *Slide {
 	lead := all[0]
 	table, further := lead.briefTable(), all.furtherRows()
+	if lead.matchesPoorly() && lead.Sweep == nil { // the user of a sweep has asked for each of its sizes
+		table.Rows = lead.withoutFewerNodes(table.Rows)
+	}
 	hasCosts := table.Has(answer.CostColumn) || table.Has(answer.ChanceColumn)
 	isShown := first.Chart == nil || first.Chart.HasEveryRow && !hasCosts
 	if len(table.Rows) == 0 || len(table.Rows)+len(further) < 2 || isShown && further == nil {
@@ -78,12 +81,23 @@ func (all Review) options(first *Slide) *Slide {
 			terms = append(terms, asSentence(entry.Text))
 		}
 	}
-	s.Terms = plots.JoinSentences(terms...)
+	s.Terms = plots.JoinSentences(lists.Distinct(terms)...)
 	s.Words = plots.JoinSentences(append(words, lead.Answer.Brief.Target.String(), lead.Answer.ForSlides().Slide().Mismatch)...)
+	if lead.matchesPoorly() {
+		s.Words = plots.JoinSentences(s.Words, doNotResize)
+	}
 	if lead.Answer.Brief.Schedule != nil {
 		s.Words = plots.JoinSentences(s.Words, "These options are for today's demand, without growth.")
 	}
 	return s
+}
+
+// withoutFewerNodes leaves out the rows of a smaller cluster than today's, unless the answer recommends them.
+func (r Result) withoutFewerNodes(rows []answer.Row) []answer.Row {
+	base := lists.Find(r.Answer.Result().Rows, func(row *answer.Row) bool { return row.IsBase })
+	return lists.Filter(rows, func(row answer.Row) bool {
+		return base == nil || row.Advised || row.Nodes == 0 || row.Nodes >= base.Nodes
+	})
 }
 
 // turned makes the rows of a table its columns, as suits two rows with many figures.

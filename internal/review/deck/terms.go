@@ -2,10 +2,12 @@ package deck
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -51,11 +53,12 @@ var policyTerms = map[string]term{
 	"gang-topology": {"gang-topology", "The policy gang-topology is Kueue, and keeps each job in few racks."},
 }
 
-// termsOfPolicies explains the policies that an answer compares.
+// termsOfPolicies explains the policies that an answer compares, if their rows have those labels as names.
 func (r Result) termsOfPolicies() (terms []term) {
 	compared := lists.Distinct(lists.Map(r.briefRows(), func(row answer.Row) string { return row.Policy }))
 	for _, label := range []string{"per-pod", "gang", "gang-topology"} {
-		if len(compared) > 1 && slices.Contains(compared, label) && r.Plan == nil {
+		isNamed := func(row answer.Row) bool { return row.Policy == label && strings.Contains(row.Name, label) }
+		if len(compared) > 1 && slices.ContainsFunc(r.briefRows(), isNamed) && r.Plan == nil {
 			terms = append(terms, policyTerms[label])
 		}
 	}
@@ -93,6 +96,8 @@ func (r Result) leadingTerms() []term {
 		return []term{p95Wait}
 	case r.Sweep != nil && !r.Sweep.ChoiceLeads() && r.Sweep.Leading() != sweep.WorkDelay:
 		return []term{p95Wait}
+	case r.target() != nil && r.target().Metric == metrics.WorkDelay:
+		return []term{workDelay}
 	case r.Targets != nil:
 		return nil
 	case len(rows) > 0 && rows[0].Deciding != nil:

@@ -166,11 +166,11 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	const day = 24 * 3600
 	layers, layerOf := causeLayers(p)
 	stack := &figure.Stack{Edges: []float64{0}, Layers: layers}
-	axis, unit := figure.Axis{Label: "days of the log"}, float64(day)
+	axis, unit := figure.Axis{Label: "day of the log"}, float64(day)
 	if dated := withDates(timeAxis(p.Periods[len(p.Periods)-1].To), p.Begins); dated.Ticks != nil {
 		axis, unit = dated, 1
 	} else if back := p.LookBack; back != nil && back.FromDay > 0 {
-		axis.Label = fmt.Sprintf("days since day %d of the log", back.FromDay)
+		axis.Format = func(days float64) string { return FormatNumber(float64(back.FromDay) + days) }
 	}
 	for i := range layers {
 		layers[i].Values = make([]float64, len(p.Periods))

@@ -13,10 +13,11 @@ import (
 // is another purchase. o may be nil.
 func leadsWithSchedule(o *answer.Opening) bool { return o != nil && o.Schedule.IsDecision() }
 
-// scheduleChart draws the nodes to have in each month of a schedule. It is nil if no month has a size.
+// scheduleChart draws the nodes to have in each month of a schedule. It is nil if no month has a size, or if the log has
+// already outgrown the schedule.
 func scheduleChart(o *answer.Opening) *Chart {
 	months := lists.Filter(o.Scope.Purchases, func(p answer.DatedPurchase) bool { return p.Nodes != nil && p.NodesToBuy != nil })
-	if len(months) == 0 {
+	if len(months) == 0 || months[0].IsOutgrown {
 		return nil
 	}
 	first := months[0]

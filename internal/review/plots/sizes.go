@@ -19,10 +19,11 @@ import (
 
 // A sizePanel draws a figure with its range, today's size, the target and the chosen size.
 type sizePanel struct {
-	x      figure.Axis
-	figure string // names the other axis
-	isTime bool
-	top    float64 // the highest value that must be in view
+	x        figure.Axis
+	figure   string // names the other axis
+	isTime   bool
+	hasSeeds bool    // the jobs are made up, and a size may have been tried with several seeds
+	top      float64 // the highest value that must be in view
 
 	curves []sizeCurve
 	rules  []figure.Upright // at today's size, and at a chosen one whose wait is unknown
@@ -291,6 +292,8 @@ func (s *sizePanel) basis() string {
 	isReplayed := func(p sizePoint) bool { return p.replays > 1 }
 	bold := lists.Find(s.curves, func(c *sizeCurve) bool { return c.isBold })
 	switch {
+	case s.hasSeeds:
+		return "Each size has the median of the seeds that were tried."
 	case !slices.ContainsFunc(s.points(), isReplayed):
 		return "Each size has one replay."
 	case bold == nil || s.x.Names != nil || !slices.ContainsFunc(bold.points, isReplayed):

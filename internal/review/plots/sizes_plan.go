@@ -29,6 +29,7 @@ func Plan(p *plan.Plan) *Chart {
 
 	s := planPanel(p, waitOf)
 	s.figure, s.isTime = metrics.Title(p.Metric), true
+	s.hasSeeds = p.IsWhole && p.Log == nil
 	s.levels = []level{{sweep.TargetLevel, p.Bound}}
 	decided := &s.curves[0]
 	if p.MakesChanges() {

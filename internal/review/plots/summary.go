@@ -122,6 +122,23 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	return c
 }
 
+// MoreNodes draws the delays of today's cluster beside those of a larger one, for which an advice has no other figures.
+func MoreNodes(today *ranking.Candidate, more *metrics.MoreNodes) *Chart {
+	p := delayPanel("delay", []*ranking.Candidate{today})
+	p.Bars.Categories = append(p.Bars.Categories, answer.SizeLabel(nil, more.Added))
+	for i, seconds := range []float64{more.WorkDelaySeconds, more.JobDelaySeconds} {
+		l := &p.Bars.Layers[i]
+		l.Values, l.Texts = append(l.Values, seconds), append(l.Texts, tableprint.Rounded(seconds))
+		l.Ranges = append(l.Ranges, rangeOf([]float64{seconds}))
+	}
+	p.X = SecondsAxis("", max(time.Minute.Seconds(), endOfBars(p.Bars.Layers)))
+
+	c := NewChart("The delays today and with more nodes", ranking.DelayLegend, p)
+	c.showsMeansOf([]*ranking.Candidate{today})
+	c.HasEveryRow = true
+	return c
+}
+
 func withoutLooserRows(all []*ranking.Candidate) []*ranking.Candidate {
 	aside := ranking.SetAside(all)
 	return lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
@@ -129,7 +146,10 @@ func withoutLooserRows(all []*ranking.Candidate) []*ranking.Candidate {
 
 // RunsComparison is the Comparison of the rows of a finding, as its answer sees them.
 func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
-	rows := ranking.TableRows(f)
+	rows := ranking.RowsAsAsked(f)
+	if len(rows) > maxRows { // the best ones must be among those that fit
+		rows = ranking.TableRows(f)
+	}
 	if !namesRow(a) {
 		return Comparison(rows)
 	}

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -55,6 +56,30 @@ func (r *Review) Pair() []*Setup {
 		return pair[:1]
 	}
 	return pair
+}
+
+// PairOfDemands returns two setups that differ only in their demand, if the headline is about the demand and Pair differs in more.
+// The first has the demand of the chosen setup. The second is the one that the headline names, or else the next one. Otherwise it is nil.
+func (r *Review) PairOfDemands() []*Setup {
+	replies, pair := r.replies(), r.Pair()
+	if len(replies) == 0 || replies[0].role != DemandRole || r.effectLeads() || r.sizeLeads() || len(pair) < 2 {
+		return nil
+	}
+	held := r.Except(r.WithRole(DemandRole)...)
+	named := cmp.Or(r.named, r.Chosen)
+	if named == nil || pair[0].Agrees(pair[1], held...) {
+		return nil
+	}
+
+	line := lists.Filter(r.Shown(), func(s *Setup) bool { return s.Agrees(named, held...) })
+	at := slices.IndexFunc(line, func(s *Setup) bool { return s.Agrees(r.Chosen, r.WithRole(DemandRole)...) })
+	switch {
+	case at >= 0 && line[at] != named:
+		return []*Setup{line[at], named}
+	case at >= 0 && at+1 < len(line):
+		return line[at : at+2]
+	}
+	return []*Setup{named}
 }
 
 // TopTierWait returns the p95 wait of the highest tier. It is nil unless the setups differ in their preemption, which trades that
