@@ -68,7 +68,7 @@ func inBothFormats(t *testing.T, line string) (brief, headline string) {
 		line += " --steps"
 	}
 	table := either(t, words(line)...)
-	if at := strings.Index(table, lead[0]); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n") > 3 {
+	if at := strings.Index(table, lead[0]); !strings.HasPrefix(table, subject) || at < 0 || strings.Count(table[:at], "\n\n") > 1 {
 		t.Errorf("%s: the table does not begin with\n%s\n%s", line, lead[0], table)
 	}
 
@@ -129,7 +129,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},
 		{"run " + gridlock + " --out locked", []string{"against 68.0 under kube-scheduler", "Under kube-scheduler, there is a deadlock"}},
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
-		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "poor; the"}},
+		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "Poor. The"}},
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"used more than the cluster's 8 GPUs"}},
 		{"compare locked/gang locked/per-pod", []string{"Use Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
@@ -139,19 +139,19 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
-		{"advise " + month + " --runs 20", []string{"--quotas llm=48", "stopped at its limit of 20 runs"}},
+		{"advise " + month + " --runs 20", []string{"seem to be llm=48", "stopped at its limit of 20 runs"}},
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"gives no advice", "does not look like the cluster's real load"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"This log cannot tell"}},
 		{"size --infer=false " + month + target, []string{"is sure to meet the target", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
 		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
-		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "without this scenario's changes"}},
+		{"size advice/scenario.yaml" + target, []string{"With the recommended changes", "the p95 wait was 18h", "without this scenario's changes"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --set scale.quotas=fixed --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"because it has only 2 jobs"}},
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit of", "at a limit of 16 GPUs"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"per-pod deadlocks"}},
-		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With a quota of 16 GPUs for red"}},
+		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"Given a quota of 16 GPUs for red"}},
 	} {
 		t.Run(c.line, func(t *testing.T) {
 			_, headline := inBothFormats(t, c.line)

@@ -68,7 +68,7 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 	}
 	wantHeadline(t, []string{pageOf(t, "p/today", "p/advice", "p/size-as-is", "p/size-with-changes")}, "Good match", "p/size-as-is")
 	wantHeadline(t, []string{pageOf(t, "p/advice")}, "let the queues borrow")
-	wantHeadline(t, []string{pageOf(t, "p/size-with-changes")}, "With the advised changes, ")
+	wantHeadline(t, []string{pageOf(t, "p/size-with-changes")}, "With the recommended changes, ")
 
 	// A later plan without changes leaves nothing of the earlier one's.
 	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")

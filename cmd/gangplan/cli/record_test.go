@@ -96,7 +96,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 		t.Errorf("recorded %v, with the advice %v, corrected %v", recorded, raw, corrected)
 	}
 	wantHeadline(t, f.Sentences[:1], "With the recommended changes, buy no nodes")
-	expectCommand(t, "backtest -f advice/scenario.yaml", exitUsage, "advised changes")
+	expectCommand(t, "backtest -f advice/scenario.yaml", exitUsage, "recommended changes")
 
 	// Without a backtest, size chooses the start itself.
 	if f = sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --quotas blue=16,red=16 --target wait.p95_seconds<=6h --vary nodes=4..5"); !f.Today.Met {

@@ -34,7 +34,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 		return nil, fmt.Errorf("backtest: %s changes the jobs, so the recorded waits are not theirs: expected the log as it was", fields[0])
 	}
 	if f.Record != nil && f.Record.Changes != nil {
-		return nil, fmt.Errorf("backtest: the scenario has advised changes (%s), which the recorded cluster had not: expected the scenario "+
+		return nil, fmt.Errorf("backtest: the scenario has recommended changes (%s), which the recorded cluster had not: expected the scenario "+
 			"that advise began with", strings.Join(f.Record.Changes, ", "))
 	}
 	best, err := variantsOf(evaluator, f, selectPolicy)
