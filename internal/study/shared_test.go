@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
@@ -194,6 +195,7 @@ type periodCounter struct{ watched, logged int }
 func (*periodCounter) Record(sim.Transition)                                          {}
 func (p *periodCounter) Between(sim.View, int64, int64)                               { p.watched++ }
 func (p *periodCounter) During(_, _ int64, _ func([]sim.Allocation) []sim.Allocation) { p.logged++ }
+func (*periodCounter) Waited(map[int32]waitreason.Reason)                             {}
 
 func TestAnExpectedSimulationServesAWatcherOfItsAllocations(t *testing.T) {
 	ctx, run := counting(t)

@@ -27,9 +27,9 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ line, want, never string }{
 		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "from 17m to 6.3m", "worth"},
-		{"run sacct.txt.gz --nodes 3x4x8", "No tried setting of the scheduler clearly helps, but nodes do. With 3 more nodes", "gangs"},
+		{"run sacct.txt.gz --nodes 3x4x8", "More nodes would help, but no setting that gangplan tried clearly does. With 3 more nodes", "gangs"},
 		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the logged jobs would have had a p95 wait between 15m and 41m", "gangs"},
-		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
+		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "Job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "from 7.1h to 3.0h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. The work delay falls from 32h to 1.4h", "23m"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "further than 2 more nodes", "at most"},
