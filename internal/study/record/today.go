@@ -111,7 +111,7 @@ func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*Wha
 	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
 	w.simulated = metrics.RankedValues(today).Known(MetricOf("p95"))
 	if replays > 1 && s.Replays == 0 { // every other answer on so small a log gives today's wait as a mean
-		later, err := study.LaterReplays(ctx, outcome.Result.Config, outcome.Choice, nil, study.Options{Replays: replays})
+		later, err := study.LaterReplays(ctx, s.Config, outcome.Choice, nil, study.Options{Replays: replays})
 		if err != nil {
 			return nil, err
 		}
