@@ -62,7 +62,7 @@ func TestMemoryAndInstantsOfAFurtherJob(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	const jobs, mostBytes, mostInstants = 2000, 480, 52
+	const jobs, mostInstants = 2000, 52
 	measure := func(policy string, n int) (bytes, instants int) {
 		e := engineOf(t, configOf(t, gangs(n)), policy)
 		for e.Step() {
@@ -78,6 +78,10 @@ func TestMemoryAndInstantsOfAFurtherJob(t *testing.T) {
 		return int(m.HeapAlloc), instants
 	}
 	for _, policy := range policies.Names() {
+		mostBytes := 480
+		if policy == "native-gang" { // each gang also has the timer of its next attempt
+			mostBytes = 512
+		}
 		b0, i0 := measure(policy, 500)
 		b1, i1 := measure(policy, 500+jobs)
 		if bytes, instants := (b1-b0)/jobs, (i1-i0)/jobs; bytes > mostBytes || instants > mostInstants {
