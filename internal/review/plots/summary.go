@@ -122,7 +122,7 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	return c
 }
 
-// MoreNodes draws the delays of today's cluster beside those of a larger one, for which an advice has no other figures.
+// MoreNodes draws the delays of today's cluster beside the delays of a larger cluster, for which an advice has no other figures.
 func MoreNodes(today *ranking.Candidate, more *metrics.MoreNodes) *Chart {
 	p := delayPanel("delay", []*ranking.Candidate{today})
 	p.Bars.Categories = append(p.Bars.Categories, answer.SizeLabel(nil, more.Added))
