@@ -240,12 +240,14 @@ func (b *binder) bestDomain(tx *sim.Tx, j, level int32) int32 {
 		return own
 	}
 	best, most, fullest, luckiest := int32(-1), 0, int64(0), uint64(0)
+	fitting := uint64(0)
 	for d, end := tx.Cluster().DomainsAt(level); d < end; d++ {
 		if !mayHold(tx.View, j, d) {
 			continue
 		}
 		if b.place(tx, j, d) == 0 {
-			pods, full, luck := len(b.placed), allocated(tx.View, d), b.luckOf(tx.View, j, d)
+			fitting++
+			pods, full, luck := len(b.placed), allocated(tx.View, d), b.luckOf(tx.View, j, d, fitting)
 			if cmp.Or(cmp.Compare(pods, most), cmp.Compare(full, fullest), cmp.Compare(luck, luckiest)) > 0 {
 				best, most, fullest, luckiest = d, pods, full, luck
 			}
@@ -256,10 +258,14 @@ func (b *binder) bestDomain(tx *sim.Tx, j, level int32) int32 {
 }
 
 // luckOf breaks a tie between domains, which Kubernetes 1.37 draws. In a run that draws neither latencies nor nodes, the first
-// domain wins.
-func (b *binder) luckOf(v sim.View, j, domain int32) uint64 {
+// domain wins. position counts the domains that take the group. It seeds the draw unless ties are random, so that neither a node's
+// name nor a node out of service changes the result.
+func (b *binder) luckOf(v sim.View, j, domain int32, position uint64) uint64 {
 	if !b.IsOneEntry || b.timers == nil && !b.placer.HasRandomTies() {
 		return 0
+	}
+	if !b.placer.HasRandomTies() {
+		return rng.Hash(v.Seed(), rng.Tie, v.Stable(j), position)
 	}
 	c := v.Cluster()
 	return rng.Hash(v.Seed(), rng.Tie, v.Stable(j), rng.StableID(c.Nodes[c.Domains[domain].First].Name, 0))
