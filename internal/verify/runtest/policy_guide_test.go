@@ -22,7 +22,7 @@ func TestPolicyGuide(t *testing.T) {
 	writeFile(t, "main.go", strings.Replace(blocks["go"][0], "+ min(runTime", "- min(runTime", 1))
 	command(t, 0, "go build -o myplan .")
 	wantText(t, command(t, 1, "./myplan check corpus --by outcome"), blocks["text"][1])
-	wantMatch(t, command(t, 1, "./myplan check corpus"), `✗ month · shortest-first(?s:.*)run ./myplan check corpus --update`)
+	wantMatch(t, command(t, 1, "./myplan check corpus"), `✗ month · shortest-first(?s:.*)\n +./myplan check corpus --update`)
 
 	writeFile(t, "main.go", strings.Replace(blocks["go"][0], "v.Job(job)", "v.Job(job - 1)", 1))
 	command(t, 0, "go build -o myplan .")
