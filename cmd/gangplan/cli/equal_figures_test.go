@@ -72,12 +72,14 @@ func TestEveryFormatHasTheFiguresOfTheBrief(t *testing.T) {
 	}
 }
 
-// openingTable returns the simulated rows of the first table in Markdown, which is that of the brief.
+// openingTable returns the simulated rows of the brief's table in Markdown. Only the table of teams may precede it.
 func openingTable(markdown string) (g tableprint.Grid) {
 	for line := range strings.Lines(markdown) {
 		cells := lists.Map(strings.Split(line, "|"), strings.TrimSpace)
 		isRow := strings.HasPrefix(line, "|")
 		switch {
+		case !isRow && g.Header != nil && g.Header[0] == "team":
+			g = tableprint.Grid{}
 		case !isRow && g.Header != nil:
 			return g
 		case !isRow || cells[1] == "your log":
@@ -92,11 +94,22 @@ func openingTable(markdown string) (g tableprint.Grid) {
 	return g
 }
 
+// sideEffects has the columns that the brief of a sweep over sizes may leave to the long formats.
+var sideEffects = []string{"idle GPU-h", "slowdown", "all-reduce slowdown", "requeues"}
+
 func expectCells(t *testing.T, format, printed string, table tableprint.Grid) {
 	t.Helper()
 	words := strings.Join(strings.Fields(printed), " ")
 	for _, row := range table.Rows {
-		if figures := strings.Join(row[table.Words:], " "); !strings.Contains(words, " "+figures+" ") {
+		var figures strings.Builder
+		for k := table.Words; k < len(row); k++ {
+			cell := " " + regexp.QuoteMeta(row[k])
+			if format == "brief" && slices.Contains(sideEffects, table.Header[k]) {
+				cell = "(" + cell + ")?"
+			}
+			figures.WriteString(cell)
+		}
+		if !regexp.MustCompile(figures.String() + " ").MatchString(words) {
 			t.Errorf("%s lacks the row %q", format, row)
 		}
 	}
