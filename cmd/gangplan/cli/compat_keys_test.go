@@ -73,6 +73,7 @@ func TestEveryKeyThatAReleaseCouldStoreHasAFieldOrAStep(t *testing.T) {
 	inStoredFiles(t, "")
 	expectFieldsForKeys(t, "storable-keys.json")
 	expectFieldsForKeys(t, release016+"/storable-keys.json")
+	expectFieldsForKeys(t, release017+"/storable-keys.json")
 	expectFieldsForKeys(t, lastRelease+"/storable-keys.json")
 }
 

@@ -32,12 +32,13 @@ import (
 const (
 	release015  = "0ae297e0" // the last that wrote gangplan/v1alpha1
 	release016  = "c667a772"
-	lastRelease = "e033ebd7"
+	release017  = "e033ebd7"
+	lastRelease = "b4ebebee"
 )
 
 // isOfVersion1 reports whether a release has stored a file as gangplan/v1.
 func isOfVersion1(path string) bool {
-	return strings.HasPrefix(path, release016) || strings.HasPrefix(path, lastRelease)
+	return strings.HasPrefix(path, release016) || strings.HasPrefix(path, release017) || strings.HasPrefix(path, lastRelease)
 }
 
 func TestEveryStoredFileOpens(t *testing.T) {
@@ -135,7 +136,8 @@ func openBaseline(t *testing.T, path string) {
 	if isCorrected := strings.HasPrefix(path, "b68514a"); isCorrected { // a gang reaches YuniKorn's placeholder timeout
 		want = exitFailed
 	}
-	if hasOtherPlacement := isOfVersion1(path); hasOtherPlacement { // the default Kueue breaks a tie between hosts by their racks
+	// Since 0.18, the default Kueue breaks a tie between hosts by their racks.
+	if hasOtherPlacement := strings.HasPrefix(path, release016) || strings.HasPrefix(path, release017); hasOtherPlacement {
 		want = exitFailed
 	}
 	gangplan(t, want, "check", corpus)
@@ -285,7 +287,9 @@ func TestStoredFoldersMakeADeck(t *testing.T) {
 func TestStoredShardsMerge(t *testing.T) {
 	inStoredFiles(t, "")
 	gangplan(t, exitUsage, words("sweep merge -f study.yaml --out half shard0")...)
-	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml", release015: "shard0/study.yaml", release016: "shard0/study.yaml", lastRelease: "shard0/study.yaml"} {
+	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml",
+		release015: "shard0/study.yaml", release016: "shard0/study.yaml", release017: "shard0/study.yaml", lastRelease: "shard0/study.yaml",
+		lastRelease + "/shards/uplinks": "shard0/study.yaml", lastRelease + "/shards/rules": "shard0/study.yaml"} {
 		shards := []string{filepath.Join(dir, "shard0"), filepath.Join(dir, "shard1")}
 		merged := filepath.Join(dir, "merged")
 		gangplan(t, exitOK, append([]string{"sweep", "merge", "-f", filepath.Join(dir, studyPath), "--plots=false", "--out", merged}, shards...)...)
@@ -314,7 +318,8 @@ func TestRunsOfRecentReleasesRepeat(t *testing.T) {
 	for release, runs := range map[string][]string{
 		release015:  {"mix/gang", "topology/gang-topology", "fields/gang", "what-if/gang", "steps/gang"},
 		release016:  {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm"},
-		lastRelease: {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm", "named-network/gang"},
+		release017:  {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm", "named-network/gang"},
+		lastRelease: {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm"},
 	} {
 		for _, run := range runs {
 			stored := filepath.Join(release, "runs", run)
@@ -328,7 +333,7 @@ func TestRunsOfRecentReleasesRepeat(t *testing.T) {
 
 func TestAStoredDumpKeepsItsHistory(t *testing.T) {
 	inStoredFiles(t, "")
-	for _, release := range []string{release016, lastRelease} {
+	for _, release := range []string{release016, release017, lastRelease} {
 		for dump, stored := range map[string]string{"dumps/kubernetes": "runs/kubernetes/gang", "dumps/slurm": "runs/slurm/slurm"} {
 			policy, again := filepath.Base(stored), t.TempDir()
 			gangplan(t, exitOK, "run", filepath.Join(release, dump), "--policy", policy, "--steps=false", "--replays", "1", "--out", again)
