@@ -81,6 +81,14 @@ func (c *Cause) FirstJob() string {
 	return ""
 }
 
+// UnsearchedTeams is that field of the evidence, or 0. c may be nil.
+func (c *Cause) UnsearchedTeams() int {
+	if c == nil || c.Evidence.Held == nil {
+		return 0
+	}
+	return c.Evidence.Held.UnsearchedTeams
+}
+
 // wording goes by the evidence that is there, because a stored result may have been edited.
 func (c *Cause) wording() (words, remedy string) {
 	switch held := cmp.Or(c.Evidence.Held, &HeldJobs{}); {

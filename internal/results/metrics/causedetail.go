@@ -82,6 +82,9 @@ type HeldJobs struct {
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that an identical later one of their user passed
 
+	// UnsearchedTeams counts the teams of a log that has too many for a search of their quotas. It is 0 for any other log.
+	UnsearchedTeams int `json:"unsearched_teams,omitempty"`
+
 	Lifted    *LiftedLimit `json:"lifted_limit,omitempty"`
 	Few       *FewJobs     `json:"few_jobs,omitempty"`
 	SlowStart *SlowStart   `json:"slow_start,omitempty"`

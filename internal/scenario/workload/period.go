@@ -91,6 +91,9 @@ func (l *Log) keepToPeriod(spec Spec, jobs *joblist.List, r *stage.Report) *jobl
 		return jobs
 	}
 	l.Cut = &cut
+	for _, template := range jobs.DistinctTemplates() {
+		l.uncutTemplates = append(l.uncutTemplates, template)
+	}
 
 	kept, earlier := between(jobs, cut.From, cut.To, &l.Recorded)
 	if cut.From > 0 {

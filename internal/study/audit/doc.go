@@ -5,7 +5,7 @@
 // a cause, as follows.
 //
 //   - limit: three other users exceed a user's limit, or it is a stated quota. A QOS counts only if its peak
-//     is at most two thirds of the cluster's. Partitions, or else namespaces, count as queues, and up to 20
+//     is at most two thirds of the cluster's. Partitions, or else namespaces, count as queues, and up to 200
 //     teams of a table without queues as accounts. A peak that fills the group's stated nodes is no limit.
 //   - daily-rule: one user or day has half of its waiting, it covers under five days, or jobs started in
 //     strict order. Only jobs that waited over two hours count.

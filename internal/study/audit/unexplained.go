@@ -24,6 +24,7 @@ func (q *inquiry) unexplained() *metrics.Cause {
 	held := q.sweep.longestHeld()
 	held.Few = q.fewJobsWith(seconds)
 	held.Passed = q.countPassed()
+	held.UnsearchedTeams = q.log.UnsearchedTeams
 	evidence := q.withWaits(metrics.CauseDetail{Held: held}, rest)
 	return new(metrics.NewCause(metrics.Unexplained, min(1, lists.Sum(seconds)/q.all), evidence))
 }

@@ -140,11 +140,8 @@ func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users
 // byUser groups jobs as workload.UserOf does, which takes the tenant in a log without users.
 func byUser(s *scenario.Scenario) grouping {
 	g := grouping{kind: "user", of: workload.UserOf, selector: byAccount.selector}
-	for j := range s.Config.DistinctTemplates() {
-		if j.User != "" {
-			g.selector = func(name string) file.JobSelector { return file.JobSelector{User: name} }
-			break
-		}
+	if namesUsers(s) {
+		g.selector = func(name string) file.JobSelector { return file.JobSelector{User: name} }
 	}
 	return g
 }
