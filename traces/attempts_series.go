@@ -35,9 +35,13 @@ func (s series) earlier() []seriesRow { return s[:len(s)-1] }
 
 // isArray reports whether some row started before an earlier one had ended, or after one had completed.
 func (s series) isArray() bool {
+	return s.overlaps() || slices.ContainsFunc(s.earlier(), func(row seriesRow) bool { return row.outcome == completed })
+}
+
+// overlaps reports whether some row started before an earlier one had ended.
+func (s series) overlaps() bool {
 	for i, before := range s.earlier() {
-		overlaps := before.isRunning || s[i+1].wait < before.wait+before.duration-minute
-		if overlaps || before.outcome == completed {
+		if before.isRunning || s[i+1].wait < before.wait+before.duration-minute {
 			return true
 		}
 	}
@@ -48,9 +52,10 @@ func (s series) isArray() bool {
 type foundSeries struct {
 	title     string
 	series    []series
-	hasArrays bool // other rows with one name and submission are no series
-	names     int  // distinct
-	submitted int  // distinct pairs of a name and a submission
+	arrays    int // the other groups of rows with one name and submission
+	inTurn    int // those of the arrays whose tasks seem to have run one at a time
+	names     int // distinct
+	submitted int // distinct pairs of a name and a submission
 }
 
 // furtherRows counts the rows that follow another of their series.
@@ -174,7 +179,10 @@ func (r *reading) seriesBy(title string, name func() string, isRepeat map[uint32
 		slices.SortStableFunc(g.rows, byStart)
 		switch {
 		case g.isArray || len(g.rows) > 1 && g.rows.isArray():
-			found.hasArrays = true
+			found.arrays++
+			if g.isArray && !g.overlaps || !g.isArray && !g.rows.overlaps() {
+				found.inTurn++
+			}
 		case len(g.rows) > 1:
 			found.series = append(found.series, g.rows)
 		}
@@ -188,8 +196,9 @@ func byStart(a, b seriesRow) int {
 
 // A rowGroup has the rows that may be a series, in the order of the files.
 type rowGroup struct {
-	rows    series
-	isArray bool // evidently, so the rows are not kept
+	rows     series
+	isArray  bool // evidently, so the rows are not kept
+	overlaps bool // the two rows that have shown that ran at once
 }
 
 // add compares a row only with the previous one. That finds most arrays early, and arrays can be most of a large log.
@@ -197,7 +206,7 @@ func (g *rowGroup) add(row seriesRow) {
 	if len(g.rows) > 0 {
 		pair := series{g.rows[len(g.rows)-1], row}
 		slices.SortFunc(pair, byStart)
-		g.isArray = pair.isArray()
+		g.isArray, g.overlaps = pair.isArray(), pair.overlaps()
 	}
 	if g.isArray {
 		g.rows = nil
