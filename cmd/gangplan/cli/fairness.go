@@ -18,8 +18,12 @@ type fairnessFlags struct {
 }
 
 func (f *fairnessFlags) add(flags *pflag.FlagSet) {
-	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or up to 5 for a log, or 1")
+	f.addReplays(flags)
 	f.addPacking(flags)
+}
+
+func (f *fairnessFlags) addReplays(flags *pflag.FlagSet) {
+	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or up to 5 for a log, or 1")
 }
 
 func (f *fairnessFlags) addPacking(flags *pflag.FlagSet) {

@@ -73,6 +73,7 @@ const (
 	FactNamespaceQuota   FactCode = "namespace-quota"      // a namespace whose annotation is the max of its YuniKorn queue
 	FactUnplacedQuotas   FactCode = "unplaced-quotas"      // the namespaces with such an annotation, if their queues are unknown
 	FactNamespaceQueues  FactCode = "namespace-queues"     // the NamespaceQueues of Volcano that jobs name, or that limit GPUs
+	FactUnknownQuotas    FactCode = "unknown-quotas"       // the names in --quotas that no job has, beside a value for all others
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
@@ -157,6 +158,8 @@ var factNotes = map[FactCode]Note{
 		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),
 	FactNamespaceQueues: Doubt(NamespaceQueues, "gangplan does not simulate the limits of Volcano's NamespaceQueues, which may keep jobs waiting in "+value).
 		WithRemedy(". ", "Give the log alone, and state each limit with --quotas").Weighing(StopsAnswer),
+	FactUnknownQuotas: Warning("unknown-quotas", "--quotas names "+value+", but no job of the log has such a name").
+		WithRemedy(". ", "Check the spelling, because every name that --quotas lacks gets the value of *"),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),
 	FactNotImported:   KindNotImported.Note(Stated, value),
 	FactGuessedInput:  KindGuessed.Note(Stated, value),

@@ -136,8 +136,14 @@ func (l *RecordedLimit) wording() (words, remedy string) {
 	if l.OfArrays {
 		return words, "see if the job arrays set their own limit"
 	}
-	if !l.IsQuota() {
+	if !l.IsQuota() && len(l.Names) == 1 {
 		return words, "review the limit of " + l.holders()
+	}
+	if !l.IsQuota() {
+		if len(l.Exceptions) > 0 {
+			words += ", which " + text.Count(len(l.Exceptions), "other user") + " could exceed"
+		}
+		return words, "review the limit of " + l.Bound() + " for each " + string(l.Kind)
 	}
 
 	action := "borrow"

@@ -50,7 +50,17 @@ type RecordedLimit struct {
 	// Further has the limits of other groups of that kind, each with a tenth of the waiting at limits. It is nil unless the limit IsQuota or is OfArrays.
 	Further []RecordedLimit `json:"further,omitempty"`
 
+	// Exceptions are the users who had more, by name. It is nil unless the limit is one of users.
+	Exceptions []Exception `json:"exceptions,omitempty"`
+
 	Raised *RaisedLimit `json:"raised,omitempty"` // nil unless runs have confirmed the limit, and found a better one
+}
+
+// An Exception is the peak of a user who had more than a RecordedLimit.
+type Exception struct {
+	Name string  `json:"name"`
+	GPUs float64 `json:"gpus,omitempty"`
+	Jobs int64   `json:"jobs,omitempty"`
 }
 
 // A RaisedLimit is a higher limit for each user, with the p95 waits that it would give.
@@ -197,6 +207,11 @@ func (l *RecordedLimit) Bound() string {
 // Holds reports whether the limit or one of Further applies to the group of some name.
 func (l *RecordedLimit) Holds(name string) bool {
 	return slices.Contains(l.Names, name) || slices.ContainsFunc(l.Further, func(f RecordedLimit) bool { return f.Holds(name) })
+}
+
+// Excepts reports whether the user of some name is among the Exceptions.
+func (l *RecordedLimit) Excepts(name string) bool {
+	return slices.ContainsFunc(l.Exceptions, func(e Exception) bool { return e.Name == name })
 }
 
 // IsQuota reports whether the limit is on the GPUs of queues or accounts. l may be nil.

@@ -30,7 +30,7 @@ func TestAnOrderThatTheReplayHasDoesNotLead(t *testing.T) {
 
 func TestTheWordsOfACauseFollowFromItsEvidence(t *testing.T) {
 	for detail, want := range map[string]string{
-		`{"limit": {"kind": "user", "names": ["a", "b", "c"], "jobs": 8}}`: "at a limit of 8 running jobs (3 users): review the limit of 3 users.",
+		`{"limit": {"kind": "user", "names": ["a", "b", "c"], "jobs": 8}}`: "at a limit of 8 running jobs (3 users): review the limit of 8 running jobs for each user.",
 		`{"limit": {"kind": "queue", "names": ["a"], "gpus": 8}}`:          "at a limit of 8 GPUs (queue a): let the queue have more GPUs, or borrow if all queues can use the same nodes.",
 		`{"limit": {"kind": "account", "names": ["a", "b"], "gpus": 8}}`:   "at the GPU limits of accounts (a=8, b=8): let the accounts borrow.",
 		`{"held": {"fragmented": true, "lacked": "cpu"}}`:                  "while CPUs seem to have run out: review the CPU requests of jobs.",

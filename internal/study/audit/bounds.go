@@ -21,7 +21,8 @@ func limitRow(kind metrics.LimitKind) func(*inquiry) *finding {
 		}
 
 		hasLimit := func(g *group) bool {
-			return g.kind == kind && (limit.Holds(g.name) || limit.IsQuota() && g.bound.gpus > 0)
+			isRaised := len(limit.Names) > 1 && limit.Excepts(g.name) && g.bound != usage{}
+			return g.kind == kind && (limit.Holds(g.name) || isRaised || limit.IsQuota() && g.bound.gpus > 0)
 		}
 		explains := func(j *job, open Causes) Causes { return j.atPeaksOf(hasLimit, open) }
 		return &finding{metrics.CauseDetail{Limit: limit}, explains}
@@ -52,10 +53,15 @@ func (s *sweep) findBounds() {
 		leastOfUser.jobs = slices.Sorted(slices.Values(lists.Map(users, func(g *group) int64 { return g.peak.jobs })))[at]
 	}
 
+	// However many users exceed a peak, they do not refute a limit at which far more were held.
+	s.commonLimit = commonLimitOf(users)
+	leastOfUser.gpus, leastOfUser.jobs = cmp.Or(s.commonLimit.gpus, leastOfUser.gpus), cmp.Or(s.commonLimit.jobs, leastOfUser.jobs)
+
 	for _, g := range s.groups {
 		var least usage
 		if g.kind == metrics.OfUser {
 			least = leastOfUser
+			g.adoptCommonLimit(s.commonLimit)
 		}
 		if g.limitsGPUs && g.peak.gpus >= least.gpus {
 			g.bound.gpus = g.peak.gpus
@@ -76,11 +82,21 @@ func (a *Audit) heaviestLimit(s *sweep, kind metrics.LimitKind) *metrics.Recorde
 	var bounds []bound
 	seconds, groups := map[bound]float64{}, map[bound][]*group{}
 	add := func(b bound, g *group) {
-		if groups[b] == nil {
-			bounds = append(bounds, b)
+		// The waiting at a raised limit counts for the common one, which is so named first.
+		own, common := b, s.commonLimit
+		switch {
+		case kind != metrics.OfUser:
+		case b.gpus > 0 && common.gpus > 0:
+			b.gpus = common.gpus
+		case b.jobs > 0 && common.jobs > 0:
+			b.jobs = common.jobs
 		}
+
 		seconds[b] += g.limited - g.atQuota
-		groups[b] = append(groups[b], g)
+		if b == own {
+			bounds = lists.AppendNew(bounds, b)
+			groups[b] = append(groups[b], g)
+		}
 	}
 
 	heaviestFirst := func(a, b *group) int { return cmp.Compare(b.limited, a.limited) }
@@ -109,6 +125,9 @@ func (a *Audit) heaviestLimit(s *sweep, kind metrics.LimitKind) *metrics.Recorde
 		limit.Jobs = first.peak.jobs
 	}
 
+	if kind == metrics.OfUser {
+		limit.Exceptions = s.exceptionsTo(b.usage)
+	}
 	limit.OfArrays = limit.Kind == metrics.OfUser && limit.Jobs > 0 && s.limitsOnlyArrays()
 
 	// Each queue has a quota of its own, as each array has its limit, and lifting one leaves the waiting at the others.

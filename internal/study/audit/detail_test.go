@@ -35,7 +35,7 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	for want, log := range map[string]Log{
 		"for 11 outages (23h in all, the longest from day 5): shorten outages and their drains": outages,
 
-		"at a limit of 2 GPUs or 1 running job (2 users): review the limit of 2 users": days(func(_ int, at float64) []Job {
+		"at a limit of 2 GPUs or 1 running job (2 users): review the limit of 2 GPUs or 1 running job for each user": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
 		}),
 		"at a limit of 1 running job (user a): review the limit of user a": days(func(day int, at float64) []Job {

@@ -4,7 +4,8 @@
 // Start with causes.go, which has the table of causes. The log refutes a row, and so keeps chance from naming
 // a cause, as follows.
 //
-//   - limit: three other users exceed a user's limit, or it is a stated quota. A QOS counts only if its peak
+//   - limit: three other users exceed a user's limit, unless it is the common one of commonlimit.go, or it is
+//     a stated quota. A QOS counts only if its peak
 //     is at most two thirds of the cluster's. Partitions, or else namespaces, count as queues, and up to 200
 //     teams of a table without queues as accounts. A peak that fills the group's stated nodes is no limit.
 //   - daily-rule: one user or day has half of its waiting, it covers under five days, or jobs started in

@@ -32,6 +32,8 @@ type Report struct {
 
 	// Unstarted counts the jobs with a recorded start that never start in the simulation. They are in no row.
 	Unstarted int `json:"unstarted_jobs"`
+	// FewUnstarted says that those are under a hundredth of the compared jobs, and have at most a hundredth of their work.
+	FewUnstarted bool `json:"few_unstarted,omitempty"`
 	// GPUJobsOnly says that the log has jobs without GPUs, which are in no count and no row.
 	GPUJobsOnly bool `json:"gpu_jobs_only,omitempty"`
 
@@ -108,6 +110,8 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
 	report := &Report{APIVersion: upgrade.Current, Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
+	var allJobs int
+	var allWork, unstartedWork float64
 	simulated := record.WaitAsRecorded(c)
 	fewestGPUs := record.FewestGPUs(c)
 	report.GPUJobsOnly = fewestGPUs > 0
@@ -115,16 +119,23 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 		job := c.Job(j)
 		row, _ := r.Outcome(j) // leaving out the jobs that still wait at until would shorten the waits
 		recorded := job.RecordedQueueWait()
+		if !isCompared(c, &job, fewestGPUs) {
+			continue
+		}
+
+		work := float64(float64(job.TotalGPUs()) * float64(job.Duration))
+		allJobs, allWork = allJobs+1, allWork+work
 		switch {
-		case !isCompared(c, &job, fewestGPUs):
 		case row.FirstStart < 0:
 			report.Unstarted++
+			unstartedWork += work
 		case job.Submit > cut:
 			scored.add(row.GPUs, recorded, simulated(&row))
 		case startsBefore(&job, cut):
 			learned.add(row.GPUs, recorded, simulated(&row))
 		}
 	}
+	report.FewUnstarted = report.Unstarted > 0 && 100*report.Unstarted < allJobs && 100*unstartedWork <= allWork
 	report.Learned, report.Scored = len(learned[all].recorded), len(scored[all].recorded)
 	if report.Learned == 0 || report.Scored == 0 {
 		return nil, fmt.Errorf("%d jobs with a recorded wait start in the first 60 %% of the log, and %d are submitted after it; "+

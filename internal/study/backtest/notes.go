@@ -18,6 +18,9 @@ const (
 	poorFirstPart notice.Code = "poor-first-part"
 )
 
+// fewUnstartedJobs takes the place of unstartedJobs if those cannot change the match.
+const fewUnstartedJobs notice.Code = "few-unstarted-jobs"
+
 // whyNoProof returns the reason why a good match would not confirm the scenario, or "" if it would.
 func whyNoProof(notes notice.List) string {
 	switch {
@@ -144,10 +147,14 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		notes.Add(notice.Warning("short-first-part", "With %s to learn from, the correction is mostly chance.", text.Count(r.Learned, "job")))
 	}
 	if r.Unstarted > 0 {
-		jobs := text.Count(r.Unstarted, "job")
-		notes.Add(notice.Doubt(unstartedJobs, "The figures leave out %s that really ran but never start in the simulation.", jobs).
+		code := unstartedJobs
+		if r.FewUnstarted {
+			code = fewUnstartedJobs
+		}
+		jobs, start := text.Count(r.Unstarted, "job"), text.Plural(r.Unstarted, "starts", "start")
+		notes.Add(notice.Doubt(code, "The figures leave out %s that really ran but never %s in the simulation.", jobs, start).
 			WithRemedy(": ", "check the nodes").
-			WithShort("The table leaves out %s that really ran but never start in the replay. Check the nodes.", jobs))
+			WithShort("The table leaves out %s that really ran but never %s in the replay. Check the nodes.", jobs, start))
 	}
 	return notes
 }

@@ -219,3 +219,25 @@ func TestOnlyAPolicyThatObeysAHopelessTimeoutIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyManyUnstartedJobsVoidAMatch(t *testing.T) {
+	const jobs = 300
+	for unstarted, isVoid := range map[int]bool{1: false, 10: true} {
+		r := reporttest.Result(jobs, 8)
+		for j := range jobs {
+			r.Config.Jobs[j].RecordedWait, r.Config.Jobs[j].Duration = workloads.DelayOf(reporttest.Second), 100*reporttest.Second
+			if j >= unstarted {
+				reporttest.Finish(&r.Jobs[j], 0, 100)
+			}
+		}
+		report, err := score("gang", r, 60*jobs/2*reporttest.Second)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		notes := report.evidenceNotes().Only(unstartedJobs, fewUnstartedJobs)
+		if got := whyNoProof(notes) != ""; len(notes) != 1 || got != isVoid {
+			t.Errorf("%d jobs: %d notes void the match = %v, want 1 and %v", unstarted, len(notes), got, isVoid)
+		}
+	}
+}

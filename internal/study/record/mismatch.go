@@ -28,6 +28,7 @@ type Reference struct {
 // Waits are in seconds, and nil where they are unknown.
 type Waits struct {
 	mean, p90, p95 *float64
+	slope          *metrics.Slope    // of recorded waits; nil if their p95 is steady
 	topTier        *metrics.TierWait // the highest; see missedTier
 	completion     completion        // of a run
 	meanP95        *float64          // over the replays of a search, which the run lacks
@@ -68,9 +69,25 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	if len(recorded) == 0 || 10*len(recorded) < 9*jobs {
 		return newReference(s, Waits{})
 	}
-	waits := Waits{mean: new(Statistic("mean", recorded)), p90: new(Statistic("p90", recorded)), p95: new(Statistic("p95", recorded))}
-	waits.topTier = recordedTopTier(s)
+	waits := Waits{mean: new(Statistic("mean", recorded))}
+	slices.Sort(recorded) // so that each percentile sorts it quickly
+	waits.p90, waits.p95 = new(Statistic("p90", recorded)), new(Statistic("p95", recorded))
+	waits.topTier, waits.slope = recordedTopTier(s), slopeOf(recorded)
 	return newReference(s, waits)
+}
+
+// slopeOf returns nil unless the p96 of some waits is over three times their p94, after the Slack. A few jobs more or less that
+// wait then change the p95 several times over. Under 500 waits, a percentile is too few jobs to tell.
+func slopeOf(waits []float64) *metrics.Slope {
+	const steep, fewestWaits = 3, 500
+	if len(waits) < fewestWaits {
+		return nil
+	}
+	slope := &metrics.Slope{P94Seconds: Statistic("p94", waits), P96Seconds: Statistic("p96", waits)}
+	if slope.P96Seconds+Slack <= steep*(slope.P94Seconds+Slack) {
+		return nil
+	}
+	return slope
 }
 
 // isRanked reports whether a job counts in metrics.RankedValues.

@@ -21,7 +21,7 @@ import (
 
 const leadInReplayOnly notice.Code = "lead-in-replay-only"
 
-// storeCheck gives the run that stands for today its metrics.LogCheck. Without steps, only a poor match is worth an audit.
+// storeCheck gives the run that stands for today its metrics.LogCheck. In a comparison without steps, only a poor match is worth an audit.
 func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf, isPoor bool) {
 	if len(d.Runs) == 0 || whatIf == nil && !record.Exists(s) {
 		return
@@ -39,7 +39,7 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 		return
 	}
 
-	check := gradeOf(s, run, steps != nil || isPoor)
+	check := gradeOf(s, run, steps != nil || isPoor || !isOneOfSeveral)
 	if check == nil {
 		return
 	}
