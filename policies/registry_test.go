@@ -89,6 +89,9 @@ func TestSettingsHaveDefaults(t *testing.T) {
 
 // Every value of every parameter gives a policy that finishes a small scenario.
 func TestEveryParameterValueRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, d := range Builtin() {
 		for _, p := range d.Params {
 			for _, v := range p.Values {

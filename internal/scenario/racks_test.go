@@ -120,6 +120,9 @@ func collectiveTimes(s *Scenario) (times []int64) {
 }
 
 func TestAWorseFieldNeverSpeedsUpACollectiveAndTheProfilesOwnChangesNone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, name := range fabric.Names() {
 		p, _ := fabric.Lookup(name)

@@ -15,6 +15,9 @@ import (
 )
 
 func TestScenarios(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	r, err := scenarios.Check(Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -75,6 +75,9 @@ func TestEASYNeverDelaysTheHead(t *testing.T) {
 
 // Removing the later jobs moves no start. That is not so under EASY.
 func TestConservativeDelaysNobody(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	delayedByEASY := 0
 	for seed := range uint64(150) {
 		cfg := backlog(t, seed)

@@ -132,6 +132,9 @@ func randomTeams(t *testing.T, r *rand.Rand) *sim.Config {
 }
 
 func TestAskingChangedQueuesEqualsAskingAll(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range samples(6, 60) {
 		cfg := randomTeams(t, rand.New(rand.NewPCG(seed, 5)))
 		for _, policy := range policiesWithQuota {

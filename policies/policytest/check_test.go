@@ -15,6 +15,9 @@ import (
 )
 
 func TestRegisteredPolicies(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, d := range policies.All() {
 		t.Run(d.Name, func(t *testing.T) { policytest.Check(t, func() sim.Policy { return d.New(nil) }) })
 	}

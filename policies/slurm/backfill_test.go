@@ -69,6 +69,9 @@ func busySite(t *testing.T, seed uint64, nodes, jobs int) *sim.Config {
 }
 
 func TestSkippedPlansChangeNoStart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range uint64(24) {
 		cfg := busySite(t, seed, []int{8, 24, 72}[seed%3], 200)
 		var results [2]*sim.Result

@@ -46,6 +46,9 @@ func preemptByDRF(t *testing.T, cfg *sim.Config, bounded bool) (r *sim.Result, v
 }
 
 func TestLeavingOutFutileAttemptsChangesNoResult(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var saved int64
 	for seed := range uint64(100) {
 		r := rand.New(rand.NewPCG(seed, 7))

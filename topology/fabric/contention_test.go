@@ -377,6 +377,9 @@ func (s *system) flowTimes(compute func(j int) []int64, until int64) []float64 {
 
 // Fluid against flow: the error of the step time over seeded random systems.
 func TestFluidAgainstFlow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var errs []float64
 	for seed := range uint64(40) {
 		s := randomSystem(t, 2*seed) // bare: no latencies

@@ -334,6 +334,9 @@ func TestThePagesOfStepsProposeNoFlags(t *testing.T) {
 }
 
 func TestAWhatIfIsNoMismatch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	const month = "docs/guides/month.csv --nodes 3x4x8 --policy kueue"
 	gangplan(t, exitOK, words("backtest "+month+" --quotas llm=48,speech=16,vision=32 --out today")...)

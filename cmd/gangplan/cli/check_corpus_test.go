@@ -56,6 +56,9 @@ func weighty(findings notice.Findings) []string {
 const corpusLine = "check corpus --before a.yaml --after b.yaml "
 
 func TestEachLogOfACorpusGetsTheVerdictOfItsOwnCheck(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	kueue := inFolderWithCorpus(t)
 	for name, c := range map[string]struct {
 		before, after string

@@ -140,6 +140,9 @@ func TestErrorIsAComment(t *testing.T) {
 }
 
 func TestCorpusWithManifests(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	kueue := inFolderWithMonth(t)
 	write(t, "deploy.yml", kueue)
 	write(t, "site.yaml", "apiVersion: gangplan/v1\nkind: Scenario\nmanifests: deploy.yml\n"+

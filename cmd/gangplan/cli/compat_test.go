@@ -45,7 +45,7 @@ func TestEveryStoredFileOpens(t *testing.T) {
 	inStoredFiles(t, "")
 	found := map[string]int{}
 	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
-		isRecent := strings.HasPrefix(path, release015) || strings.HasPrefix(path, lastRelease)
+		isRecent := strings.HasPrefix(path, lastRelease)
 		if err != nil || entry.IsDir() || testing.Short() && !isRecent {
 			return err
 		}
@@ -314,6 +314,9 @@ func TestStoredShardsMerge(t *testing.T) {
 }
 
 func TestRunsOfRecentReleasesRepeat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "")
 	for release, runs := range map[string][]string{
 		release015:  {"mix/gang", "topology/gang-topology", "fields/gang", "what-if/gang", "steps/gang"},
@@ -332,6 +335,9 @@ func TestRunsOfRecentReleasesRepeat(t *testing.T) {
 }
 
 func TestAStoredDumpKeepsItsHistory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "")
 	for _, release := range []string{release016, release017, lastRelease} {
 		for dump, stored := range map[string]string{"dumps/kubernetes": "runs/kubernetes/gang", "dumps/slurm": "runs/slurm/slurm"} {
@@ -343,12 +349,18 @@ func TestAStoredDumpKeepsItsHistory(t *testing.T) {
 }
 
 func TestAStoredBaselineIsRefusedForOtherJobs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, release015)
 	write(t, "inputs/cpus.csv", contentOf(t, "inputs/cpus.csv")+"extra,100,600,1,4\n")
 	gangplan(t, exitFailed, "check", "corpus")
 }
 
 func TestAStoredBaselineJudgesAnEditOfItsScenario(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "25df48ca") // whose hash covers the corrections that changed the jobs of the log
 	write(t, "corpus/classes.yaml", contentOf(t, "corpus/classes.yaml")+"packing: true\n")
 	if report := either(t, "check", "corpus", "--by", "outcome"); strings.Contains(report, "nodes or jobs differ") {
@@ -357,12 +369,18 @@ func TestAStoredBaselineJudgesAnEditOfItsScenario(t *testing.T) {
 }
 
 func TestStoredRunsRefuseANewOneForTheirVersion(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "")
 	expectCommand(t, "run -f 0ae297e0/runs/topology --policy volcano --out 0ae297e0/runs/topology", exitUsage, "another version of gangplan")
 	gangplan(t, exitOK, words("run -f c667a772/runs/what-if --policy volcano --replays 1 --out c667a772/runs/what-if")...)
 }
 
 func TestAStoredPlanJoinsOnlyResultsOfItsLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "")
 	for _, missing := range []string{"", "size-as-is"} {
 		if missing != "" {

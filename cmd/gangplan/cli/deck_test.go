@@ -49,6 +49,9 @@ func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
 }
 
 func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const command = "run log.csv --nodes 2x8 --policy kueue --set demand=1.5 "
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
@@ -79,6 +82,9 @@ func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 }
 
 func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dump, err := filepath.Abs("../../../internal/importer/slurm/testdata/24.11/campus")
 	if err != nil {
 		t.Fatal(err)
@@ -112,6 +118,9 @@ func TestAPlotWarnsOfLettersThatItCannotShow(t *testing.T) {
 }
 
 func TestSeveralFoldersOfOneLogMakeOneDeck(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := writeQueuedDays(t)
 	gangplan(t, exitOK, words("plan "+strings.Replace(site, "--replays 1", "", 1)+"--set demand=1.5 --target p95<=1h --out plan")...)
 	for folder, axis := range map[string]string{"failures": "mtbf=none,20d", "cap": "maxTime=none,90d", "same": "maxTime=none,90d"} {
@@ -168,6 +177,9 @@ func TestTheChangesOfASweepRepeatItsRecommendedCell(t *testing.T) {
 }
 
 func TestAResultStoresTheLookBackOfTraceInspect(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = "log.csv --nodes 4x8 --quotas a=8,b=24 --price 2 "
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", `queue,gpus,submit,start,end

@@ -80,6 +80,9 @@ func sameBrief(t *testing.T, line string) (brief string, sparesRuns bool) {
 }
 
 func TestABriefIsTheSameWithAndWithoutOut(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	seeds := []uint64{4, 14, 24} // these have all kinds of answer below
 	if fulltest.IsOn() {

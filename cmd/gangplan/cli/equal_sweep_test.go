@@ -73,6 +73,9 @@ func askSweepAndPlan(t *testing.T) {
 
 // The queues of this log wait at their peaks, which are taken for their quotas.
 func TestASweepWithATargetKeepsInferredQuotas(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const question = "../../../docs/guides/month.csv --nodes 12x8 --policy kueue --replays 1 --vary nodes=12,20 --target p95<=30m"
 	if v := verdictOfSweep(t, question); v.Chosen != "20" {
 		t.Errorf("chosen = %q, want 20, on which the quotas have grown with the nodes", v.Chosen)

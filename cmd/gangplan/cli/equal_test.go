@@ -9,6 +9,9 @@ import (
 
 // One question has one answer, whatever the command, format or spelling. Each row asks one in several ways.
 func TestEqualQuestions(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, question := range []struct {
 		name string
 		ask  func(*testing.T)

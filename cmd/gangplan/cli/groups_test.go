@@ -37,6 +37,9 @@ func says(t *testing.T, code int, args []string, texts ...string) string {
 }
 
 func TestSharesAndWaitsOfGroups(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", sharedCluster)
 	// Queue a has all four nodes for an hour, and then two, because each cycle admits a job of each queue.

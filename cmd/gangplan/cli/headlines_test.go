@@ -56,6 +56,9 @@ policies: [gang]
 }
 
 func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", ofChainLog)
 	write(t, "log.csv", "id,submit_seconds,start_seconds,duration_seconds,gpus\na,0,7200,60,8\nb,600,9000,60,8\n")
@@ -75,6 +78,9 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 }
 
 func TestAnUnrankedHeadlineGivesItsReason(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", ofChainLog)
 	write(t, "log.csv", chainLog)

@@ -73,6 +73,9 @@ func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 }
 
 func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
 	for _, command := range []string{line + "--policy backfill --steps", "run -f runs --policy volcano --out runs", "run -f runs"} {
@@ -83,6 +86,9 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 }
 
 func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas none --policy kueue --steps --out runs"
 	if brief := oneLineBrief(t, line); !strings.Contains(brief, "If that is wrong, give --packing=false") {
@@ -274,6 +280,9 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 
 // Spread pods delay the whole-node jobs, but in the log another job had all the waiting.
 func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 	for day := range 10 {
 		log += strings.Repeat(fmt.Sprintf("%d,6,1,0\n", 24*day), 4) + fmt.Sprintf("%d,4,8,0\n%d,4,8,5\n", 24*day+1, 24*day+14)

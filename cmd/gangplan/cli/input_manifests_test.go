@@ -16,6 +16,9 @@ import (
 const withManifests = " jobs.csv --nodes 3x4x8 --manifests a.yaml "
 
 func TestARunWithManifestsHasTheFiguresBeforeAChange(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	kueue := inFolderWithMonth(t)
 	write(t, "a.yaml", kueue)
 	write(t, "b.yaml", inOneCohort(kueue))
@@ -42,6 +45,9 @@ func TestAPlanAndASweepWithManifestsAgree(t *testing.T) {
 }
 
 func TestQueueAndSchedulerGoWithManifests(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	volcano := textOf(t, "../../../docs/examples/gang.yaml")
 	write(t, "a.yaml", inFolderWithMonth(t)+"---\n"+volcano)
 	write(t, "jobs.csv", logOfQueues(1, "team-a", "vision"))

@@ -52,6 +52,9 @@ func (a answeredWithFindings) sentenceOf(code notice.Code) string {
 }
 
 func TestALastingLoopLeadsEveryAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLoops(t)
 	for _, line := range []string{
 		"run -f lasting.yaml",
@@ -111,6 +114,9 @@ func TestOnlyALastingLoopFailsStrictAndStopsTheAnswer(t *testing.T) {
 
 // The loop of costly.yaml lasts ten minutes, and its first round discards five hours of work. Kueue 0.20.1 has ended it.
 func TestAShortLoopIsTheAdviceOnlyIfEndingItPays(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLoops(t)
 	write(t, "costly.yaml", strings.Split(contentOf(t, "brief.yaml"), "  - {id: bystander")[0]+
 		"  - {id: small, queue: llm, gpus: 24, duration: 310m}\n"+

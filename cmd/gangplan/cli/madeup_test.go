@@ -29,6 +29,9 @@ func onlyRunOf(t *testing.T, line string) madeUpRun {
 
 // One host with Poisson arrivals that serves its jobs in order is an M/G/1 queue.
 func TestDrawnDurationsWaitAsPollaczekAndKhinchinePredict(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", scenarioHead+`cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload:

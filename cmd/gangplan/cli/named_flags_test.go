@@ -72,6 +72,9 @@ var inputsOfTwoTeams = []string{
 }
 
 func TestAnInputWithoutLimitsTakesQuotas(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeInputsOfTwoTeams(t)
 	for _, input := range inputsOfTwoTeams {
 		out, _ := gangplan(t, exitOK, words("run "+input+" --steps=false --replays 1 -o json --quotas "+quotasOfTwoTeams)...)

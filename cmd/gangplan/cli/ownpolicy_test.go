@@ -97,6 +97,9 @@ func (a *greedy) Cycle(tx *sim.Tx) bool {
 
 // TestDerivedPolicyHasTheDigestOfItsBase draws flags of run. BASE stands for the name of the base.
 func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	values := map[string][]string{
 		"infer":   {"true", "false"},
 		"nodes":   {"3x4x8", "12x8"},

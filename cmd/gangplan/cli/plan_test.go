@@ -213,6 +213,9 @@ func TestPlanCannotTell(t *testing.T) {
 }
 
 func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	for target, want := range map[string]answer.Kind{"": answer.Options, " --target p95<=1h": answer.OutOfReach} {
 		dir := t.TempDir()

@@ -39,6 +39,9 @@ func drawAttempts(r *rand.Rand, days int) (rows []string) {
 
 // Neither the title of the names, nor the order of the rows, nor the models on which the victims ran change an answer.
 func TestEveryFormOfAttemptsHasTheSamePurchase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const days = 14
 	type facts struct {
 		jobs, toBuy int

@@ -116,6 +116,9 @@ func mustPass(t *testing.T, line string) string {
 }
 
 func TestEveryEntryHasTheSameSite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	checkDrawnLogs(t, 1, 8, func(t *testing.T, r *rand.Rand, log drawnLog) {
 		t.Chdir(t.TempDir())
 		log.HasQuotas, log.NamesModels = true, log.HasTwoKinds

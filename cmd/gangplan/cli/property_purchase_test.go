@@ -28,6 +28,9 @@ type purchaseVerdict struct {
 
 // With the same scheduler, target and replays, all commands refuse the same logs, and accept the same sizes.
 func TestEveryWayToAskHasTheSameVerdictOnASize(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	questions := map[string]string{
 		"sweep": "--vary nodes=8,9,10,12",
 		"size":  "--vary nodes=8,9,10,12 --all",

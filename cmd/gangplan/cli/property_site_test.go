@@ -16,6 +16,9 @@ import (
 
 // The site follows from the log and from what the user has stated. The command, the format and the policies have no part in it.
 func TestEveryWayToAskHasTheSameSite(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const larger = drawnNodes + 2 // the size that advise and plan try by themselves
 	vary := fmt.Sprint("--vary nodes=", larger)
 	questions := map[string]string{"run": vary, "sweep": vary, "size": vary + " --target p95<=1h", "plan": "--target p95<=1h"}

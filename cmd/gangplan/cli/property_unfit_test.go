@@ -55,6 +55,9 @@ func decisionsOf(t *testing.T, line string) (c decisions) {
 
 // Replays, ties and the jobs of a warm start are drawn by the position of a job, so the test turns that noise off.
 func TestAJobThatFitsNoNodeDecidesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const flags = " --nodes 6x4 --policy " + kubernetesPolicies + " --set replays=1 --set ties=first --set workload.start=empty -o json"
 	for seed := range uint64(2) {
 		without, with := logsAroundUnfitJob(t, seed)

@@ -132,6 +132,9 @@ func TestAnUnexplainedWaitIsAddedAndNotMultiplied(t *testing.T) {
 }
 
 func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	for _, flags := range []string{
 		"--trace long-holds.csv.gz --nodes 12x8 --target wait.p95_seconds<=1h",

@@ -10,6 +10,9 @@ import (
 )
 
 func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeTenDays(t, "log.csv", 8)
 	output := func(flags string) string {

@@ -47,6 +47,9 @@ func kueueWith(ofQueue, ofCohort int) string {
 }
 
 func TestANewServiceIsAWhatIfOfEveryLaterCommand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeBusySite(t, kueueWith(32, 0)+`--- {apiVersion: v1, kind: Pod, metadata: {name: model, namespace: lab, creationTimestamp: '2026-03-01T00:00:00Z',
   labels: {kueue.x-k8s.io/queue-name: team}}, spec: {nodeName: n0, containers: [{name: c, resources: {limits: {nvidia.com/gpu: 8}}}]}, status: {phase: Running}}
 `)

@@ -17,6 +17,9 @@ var invalidYAML = []string{"[{when: {minGPUs: 16}", "{a: [", `"unclosed`, "*nowh
 var oddValues = []string{"[[]]", "[null]", "[{}]", "{x: null}", "{1: [2]}", "-1", "1e400", "x y", "[a, {b: c}]", "!!binary /w=="}
 
 func TestAnInvalidSetIsRefusedAndNeverCrashes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", "submit_seconds,duration_seconds,gpus,queue\n0,600,4,a\n60,600,8,b\n")
 	write(t, "scenario.yaml", "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}}")

@@ -24,6 +24,9 @@ func commandsWithSet(cmd *cobra.Command) (names []string) {
 }
 
 func TestSetReachesTheSimulationOrIsRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "jobs.txt", drawnLog{HasWaits: true, HasQuotas: true}.drawJobs(rand.New(rand.NewPCG(1, 0))))
 	before, after := drawnDump(t, false), drawnDump(t, false)

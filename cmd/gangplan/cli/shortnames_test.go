@@ -11,6 +11,9 @@ import (
 )
 
 func TestAShortNameGivesTheFiguresOfItsPath(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	const site = "docs/guides/month.csv --nodes 3x4x8 --quotas llm=48,speech=16,vision=32 --infer=false --policy kueue --replays 1 -o csv"
 	unchanged := either(t, words("run "+site)...)

@@ -19,6 +19,9 @@ import (
 var kindsOfSweeps = []string{"sweep-curve", "sweep-heat", "frontier"}
 
 func TestEveryKindMakesASlide(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = "docs/guides/log.csv --nodes 2x2x8"
 	const sampled = site + " --replays 2 --set sample=1h --set mtbf=1d" // failures give requeues
 	ofRuns := lists.Filter(plots.Names(), func(kind string) bool { return !slices.Contains(kindsOfSweeps, kind) })
@@ -165,6 +168,9 @@ func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
 }
 
 func TestATitleQuotesNoFigureThatTheInputRulesOut(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = "docs/guides/log.csv --nodes 4x8 --policy gang --replays 1"
 	t.Chdir(scratchCheckout(t))
 	gangplan(t, exitOK, words("run "+site+" --out runs")...)

@@ -45,6 +45,9 @@ func judgedBy(t *testing.T, command string) (output judgedOutput) {
 }
 
 func TestRunAndSweepHaveTheSameStandingsInAnyOrder(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", scenarioHead+"cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {synthetic: {mix: llm, jobs: 60, load: 0.9}, start: empty}\nreplays: 3\n")
 	byRow := func(rows []ranking.RowStanding) map[string]ranking.RowStanding {

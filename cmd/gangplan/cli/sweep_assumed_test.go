@@ -12,6 +12,9 @@ import (
 
 // The dump configures Volcano, but none of its pods shows that it runs. Its capability makes jobs wait that started at once.
 func TestASweepAndAPlanDoubtAConfiguredSchedulerAlike(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const node = `{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n%d"}, "status": {"conditions": [{"type": "Ready", "status": "True"}],
   "allocatable": {"cpu": "96", "memory": "900Gi", "pods": "110", "nvidia.com/gpu": "8"}}}`

@@ -21,6 +21,9 @@ func sweepInto(t *testing.T, out, flags string) *sweep.Sweep {
 }
 
 func TestASweepGivesAnImportedClusterQuotaForItsNewNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const imported = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
 replays: 1, queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, queue: a, count: 4, gpus: 8, duration: 1h}]}}`
 	t.Chdir(t.TempDir())
@@ -43,6 +46,9 @@ replays: 1, queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, que
 }
 
 func TestTodaysSchedulerHasCellsAfterTheReleasedOnes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	for flags, want := range map[string][]string{
 		"--set today=backfill":                       append(defaultPolicies(), "backfill"),
@@ -57,6 +63,9 @@ func TestTodaysSchedulerHasCellsAfterTheReleasedOnes(t *testing.T) {
 }
 
 func TestASweepOfSizesWithoutChangesNamesACommandThatTriesThem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	for _, c := range []struct{ flags, want string }{
 		{"log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1", ": gangplan plan log.csv --nodes 4x8 --policy gang"},
@@ -69,6 +78,9 @@ func TestASweepOfSizesWithoutChangesNamesACommandThatTriesThem(t *testing.T) {
 }
 
 func TestATargetBesideASecondAxisTriesNoChangesWithoutSteps(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	const flags = "log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1 --target p95<=1h"
 	for more, want := range map[string]bool{"": true, " --steps=false": false} {
@@ -89,6 +101,9 @@ func TestATargetOnALogTriesNoChangesWithoutSteps(t *testing.T) {
 }
 
 func TestAStudyOfALogHasTheCellsOfItsFlags(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	write(t, "study.yaml", `{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [4, 5]},
 scenario: {cluster: {synthetic: {hosts: 4, gpus: 8}}, workload: {trace: log.csv}, policies: [gang]}}`)
@@ -101,6 +116,9 @@ scenario: {cluster: {synthetic: {hosts: 4, gpus: 8}}, workload: {trace: log.csv}
 }
 
 func TestThePurchaseOfADumpRunsOnlyItsScheduler(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const objects = `{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 96, memory: 768Gi, pods: 110, nvidia.com/gpu: 8}}}
 ---

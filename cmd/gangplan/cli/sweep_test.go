@@ -27,6 +27,9 @@ matrix:
 
 // An interrupted sweep reports its progress, and the same command resumes it.
 func TestInterruptedSweep(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	out := filepath.Join(t.TempDir(), "results")
 	args := []string{"sweep", "-f", "-", "--out", out, "--parallel", "1"}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -104,6 +107,9 @@ func TestACellHasTheDigestOfRun(t *testing.T) {
 }
 
 func TestSweepOfALog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	output := besideSampleLog(t)
 	const input, results = " log.csv --nodes 2x2x8 --packing --policy gang", " --out swept --plots=false -o csv"
 	const command = "sweep" + input + " --vary nodes=4,6 --vary timing=logged,kubernetes" + results

@@ -37,6 +37,9 @@ func answerOnTwoTeams(t *testing.T, command string, more ...string) answer.Resul
 }
 
 func TestTheTeamsOfAWhatIfAgreeWithItsJobs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTwoTeamSite(t)
 	got := answerOnTwoTeams(t, "run", "--quotas", "a=16,b=16", "--set", "quota.a=24", "--set", "quota.b=8", "--replays", "1", "--out", "runs").Teams
 	if len(got) != 2 || got[0].Team != "a" || got[0].Outcome != answer.Gains || got[1].Outcome != answer.Loses {
@@ -68,6 +71,9 @@ func TestTheTeamsOfAWhatIfAgreeWithItsJobs(t *testing.T) {
 }
 
 func TestARecommendationHasItsTeams(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTwoTeamSite(t)
 	for _, command := range []string{"run", "advise"} {
 		got := answerOnTwoTeams(t, command, "--quotas", "a=8,b=24").Teams
@@ -78,6 +84,9 @@ func TestARecommendationHasItsTeams(t *testing.T) {
 }
 
 func TestWhenAnAddedJobStarts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTwoTeamSite(t)
 	for submit, want := range map[string]string{ // the last of the day's jobs ends just after 10:00
 		"2026-08-05T09:30": "2026-08-05T10:00",
@@ -101,6 +110,9 @@ func TestWhenAnAddedJobStarts(t *testing.T) {
 }
 
 func TestATargetOnAnAddedJob(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTwoTeamSite(t)
 	ask := func(target string) []string { // at 09:00, six nodes have room for it beside the last two jobs of the day
 		return []string{"--quotas", "none", "--set", "workload.jobs=[{id: big, tenant: new, gpus: 32, duration: 1h, submit: 2026-08-05T08:50}]", "--target", target}
@@ -115,6 +127,9 @@ func TestATargetOnAnAddedJob(t *testing.T) {
 }
 
 func TestANewTeamOutsideTheLogGetsNoAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTwoTeamSite(t)
 	from := func(date string) []string {
 		return []string{"--quotas", "none", "--set", "workload.jobs=[{id: n, tenant: new, count: 8, submitEvery: 1d, gpus: 16, duration: 1h, submit: " + date + "}]"}

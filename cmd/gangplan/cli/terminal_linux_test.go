@@ -94,6 +94,9 @@ func TestNotesFitANarrowTerminal(t *testing.T) {
 }
 
 func TestOnlyATerminalThatAllowsItGetsStyles(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	command := words("run docs/guides/month.csv --nodes 12x8 --quotas none --policy per-pod,gang --packing --replays 1 -o brief")
 	piped := either(t, command...)

@@ -113,6 +113,9 @@ func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
 }
 
 func TestNextKeepsThePackingOfToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeSpreadJobs(t)
 	if brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --packing"); !strings.Contains(brief, "--packing=true") {
 		t.Error(brief)
@@ -141,6 +144,9 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 
 // Spread over the nodes, the four small jobs keep the large ones waiting. A warm start gives far longer delays.
 func TestAdviseHasTheStartOfRun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
 	for hour := range 23 {
 		log += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
@@ -158,6 +164,9 @@ func TestAdviseHasTheStartOfRun(t *testing.T) {
 
 // An empty start that nobody has chosen would reach size through the advised scenario, and give too few nodes.
 func TestNextStatesNoStartThatIsNotInDoubt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeSpreadJobs(t)
 
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kueue --steps")
@@ -167,6 +176,9 @@ func TestNextStatesNoStartThatIsNotInDoubt(t *testing.T) {
 }
 
 func TestNextFollowsTheStartAndTheRecord(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	// pairs returns two jobs every three hours. The second is recorded to wait for the first.
 	pairs := func(days, wait int) (rows string) {
 		for i := range 8 * days {
@@ -407,6 +419,9 @@ func TestASweepsBoundHoldsOverEverySize(t *testing.T) {
 }
 
 func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	log := "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n0,3600,16,0\n"
 	for i := range 40 {
@@ -422,6 +437,9 @@ func TestAShardKeepsTheResultsOfASweepThatMatchesPoorly(t *testing.T) {
 }
 
 func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
 	for flags, want := range map[string]string{"--out own": "means of 5 replays", "--out stated --replays 2": "means of 2 replays"} {
@@ -434,6 +452,9 @@ func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
 }
 
 func TestAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
 	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@5s+1h"

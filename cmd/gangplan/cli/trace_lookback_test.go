@@ -96,6 +96,9 @@ func TestASliceCountsAsItsPartOfAGPU(t *testing.T) {
 
 // The export covers October and November. It has the older jobs that still ran on October 1, as sacct -S does.
 func TestTheCommandAndTheDeckHaveOneLookBack(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "slurm.conf", slicedNodes)
 	log := sacctHeader + sacctRow(1, "llm", -50*24, 51*24, "gres/gpu:h100=1,gres/gpu=1")
@@ -130,6 +133,9 @@ func TestTheCommandAndTheDeckHaveOneLookBack(t *testing.T) {
 }
 
 func TestTheLookBackBeginsAtAStatedStartUnlessSlurmMayHavePurgedIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const table = "team,submit,start,end,gpus\nllm,2026-10-01T02:00:00Z,2026-10-01T02:00:00Z,2026-10-01T12:00:00Z,1\n" +
 		"llm,2026-10-11T00:00:00Z,2026-10-11T00:00:00Z,2026-10-11T10:00:00Z,1\n"
@@ -198,6 +204,9 @@ func TestTheLookBackTakesAPendingPodAndSaysThatItIsNotCounted(t *testing.T) {
 }
 
 func TestAPeriodInUTCIsNamedIfTheLogHasAnotherOffset(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	for _, c := range []struct {
 		offset, flags string

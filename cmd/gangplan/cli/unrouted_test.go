@@ -7,6 +7,9 @@ import (
 )
 
 func TestTheNextCommandAfterUnroutedJobsNamesTheirColumn(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", "id,submit_minutes,duration_minutes,gpus,unit\n1,0,60,8,a\n2,0,60,8,b\n")
 	write(t, "scenario.yaml", `{apiVersion: gangplan/v1, kind: Scenario, cluster: {imported: true, nodes: [{name: n, gpus: 8}]},

@@ -230,6 +230,9 @@ func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
 
 // The log is missing, so a command that gets as far as to read it gives another error.
 func TestRefusalToWriteComesFirst(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inStoredFiles(t, "19b04c40")
 	for _, command := range []string{"backtest", "size --target wait.p95_seconds<=1h"} {
 		expectRefusal(t, command+" --trace missing.csv --nodes 2x8 --out jobs.csv/out", "jobs.csv")

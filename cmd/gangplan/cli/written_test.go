@@ -27,6 +27,9 @@ func inFolderWithSample(t *testing.T) (site string) {
 }
 
 func TestAWrittenScenarioFindsASizeIfItsLogDoes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t)
 	const question = " --policy kueue --target p95<=6h --set replays=1"
 	want := sizeOf(t, site+question).Answer
@@ -52,6 +55,9 @@ func TestAWrittenScenarioFindsASizeIfItsLogDoes(t *testing.T) {
 }
 
 func TestInitAppliesAWhatIfToTheSiteThatItHasFound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	onSample := []string{
 		"outage=4@2d+2d", "mtbf=10d", "mtbf=10d --set mttr=4h", "checkpoint=1h", "borrowing=on",
 		"maxTime=4h", "maxTime=4h --set restartTime=30m", "demand=1.5", "demand.llm=1.5", "load=1.5", "quota.llm=64",
@@ -90,6 +96,9 @@ func expectWhatIfsOfInit(t *testing.T, site string, whatIfs []string) {
 }
 
 func TestAnEventMayChangeTheQuotaOfALog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t) + " --policy kueue --set replays=1"
 	const quotas = " --quotas llm=48,speech=16,vision=32"
 	raise := func(queue string) []string {
@@ -114,6 +123,9 @@ func TestAnEventMayChangeTheQuotaOfALog(t *testing.T) {
 }
 
 func TestTheNextCommandOfEachAnswerSucceeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t)
 	const today = " --policy kueue --set replays=1"
 	mustPass(t, "init "+site+" --out init")

@@ -190,6 +190,9 @@ func strayCells(t *testing.T, rows int) string {
 }
 
 func TestStrayCellsOfAWorkbook(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	if got := dump(strayCells(t, 2), ""); got != "[id] 2[7] 3[7]" {
 		t.Errorf("two stray cells: %s", got)
 	}
@@ -200,6 +203,9 @@ func TestStrayCellsOfAWorkbook(t *testing.T) {
 }
 
 func TestEmptyLinesAreBounded(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const maxEmptyLines = 10_000_000
 	limits.Jobs.Set(1)
 	defer limits.Jobs.Set(0)

@@ -22,6 +22,9 @@ func ringRun(op fabric.Collective, shape Shape, busGBps float64, largest int64) 
 }
 
 func TestAcross(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	on := func(nodes, gpus int, busGBps float64) Run {
 		return ringRun(fabric.AllReduce, Shape{nodes, gpus}, busGBps, 8<<30)
 	}

@@ -57,6 +57,9 @@ func jobOfKind(object, name, scheduler, labels string) string {
 }
 
 func TestEveryKindOfJobIsImportedBesideEveryScheduler(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const none, some = "{}", "{queue: root.lab, team: vision}"
 	for scheduler, configuration := range configurations {
 		for object := range strings.Lines(kindsOfJob) {

@@ -14,6 +14,9 @@ import (
 )
 
 func TestAServiceThatStartedAfterTheLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
 	kueue := func(cohort string, train, serve int) string {
 		objects := racksOf(1, 4) + api + "kind: ResourceFlavor, metadata: {name: f}}\n"

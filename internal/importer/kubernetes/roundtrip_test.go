@@ -152,6 +152,9 @@ func seeds() uint64 {
 }
 
 func TestImportedScenarioGivesTheSameAdmissions(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range seeds() {
 		w, d := newTwin(seed), &kube.Dump{}
 		check(t, d.Add("twin.yaml", strings.NewReader(w.objects.String())))

@@ -44,6 +44,9 @@ func updateOf(t *testing.T, before, after string) *update {
 
 // Each case names the releases on both sides of every bound of its rules. RELEASE stands for one in the manifests.
 func TestOutagesDependOnTheRelease(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	tas := edited(kueue, "v0.19.2", "vRELEASE", "nodeLabels:", "topologyName: t, nodeLabels:") + racksAndHost
 	oldTAS := edited(tas, "v1beta2", "v1beta1", "cohortName", "cohort")
 	flat := volcano + deployment("volcanosh/vc-webhook-manager:vRELEASE")

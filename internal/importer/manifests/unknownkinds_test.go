@@ -9,6 +9,9 @@ import (
 )
 
 func TestACutOfGPUsFailsInAnyKind(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	object := func(apiVersion, kind, spec string) string {
 		return "---\n{apiVersion: " + apiVersion + ", kind: " + kind + ", metadata: {name: x}, spec: {" + spec + "}}\n"
 	}
@@ -66,6 +69,9 @@ func TestACutOfGPUsFailsInAnyKind(t *testing.T) {
 }
 
 func TestACutOfSlicesOrDevicesFails(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, resource := range []string{
 		"requests.nvidia.com/mig-1g.10gb", "requests.nvidia.com/gpu.shared", "requests.google.com/tpu", "requests.cloud-tpus.google.com/v3",
 		"requests.huawei.com/Ascend910", "gpu.nvidia.com.deviceclass.resource.k8s.io/devices",

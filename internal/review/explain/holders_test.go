@@ -14,6 +14,9 @@ import (
 
 // Outside `make full` each scenario takes one policy, in turn.
 func TestLeavingOutSteadyJobsChangesNoHolder(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for i, path := range must(filepath.Glob("../../../testdata/corpus/*.yaml")) {
 		if strings.HasSuffix(path, ".baseline.yaml") || filepath.Base(path) == "corpus.yaml" {
 			continue

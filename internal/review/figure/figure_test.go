@@ -274,6 +274,9 @@ func TestRowsAddToTheHeightUnlessItIsStated(t *testing.T) {
 
 // Edge cases render: no data, gaps, one point, many lines, long names and a small size.
 func TestOddCharts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	many := Panel{}
 	for i := range 20 {
 		many.Lines = append(many.Lines, Line{Name: fmt.Sprint("line ", i), Points: []Point{{0, float64(i)}, {1, 2}}})

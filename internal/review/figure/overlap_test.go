@@ -70,6 +70,9 @@ func shapes(n int, longer string) map[string]*Chart {
 
 // Text never overlaps or leaves the page, for any run count, names and size.
 func TestNoTextsOverlap(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, n := range []int{1, 3, 6, 12} {
 		for _, longer := range []string{"", "-packed-onto-few-hosts,timeout=5m,kueue 0.17"} {
 			for _, size := range [][2]float64{{0, 0}, {4, 3}, {5, 5}, {12, 5}, {16, 9}} {

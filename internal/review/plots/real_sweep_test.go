@@ -134,6 +134,9 @@ func TestRealCurve(t *testing.T) {
 
 // A heat map has the same means, and its rows in the order of the brief.
 func TestRealHeat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	in, _ := realSweep(t)
 	c := drawn(t, "sweep-heat", in, Options{Metric: "jobs.finished", X: "cluster", Y: "timeout"})
 	rows, columns := c.Panels[0].Heat.Rows, c.Panels[0].Heat.Columns

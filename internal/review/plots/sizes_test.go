@@ -96,6 +96,9 @@ func TestATargetFarBelowTodaysWaitGetsALogarithmicAxis(t *testing.T) {
 }
 
 func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	paths, _ := filepath.Glob(filepath.Join(compat.Unpack(t), "*/plans/*/plan.json"))
 	decided := 0
 	for _, path := range paths {

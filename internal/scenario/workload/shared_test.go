@@ -84,6 +84,9 @@ func TestTheCandidatesOfASearchResolveTheirJobsOnce(t *testing.T) {
 }
 
 func TestSharedJobsEqualThoseResolvedAlone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const (
 		optimal = "workload.rules=[{set: {checkpoint: {interval: optimal, cost: 1m}}}];"
 		pinned  = "cluster={nodes: [{name: n1, gpus: 8}, {name: n2, gpus: 8}]};workload.jobs=[{id: p, duration: 1h, podSets: [{name: w, pods: 1, gpusPerPod: 1, node: n2}]}]"

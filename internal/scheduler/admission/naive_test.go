@@ -367,6 +367,9 @@ func (n *naive) fitsAfter(e *Entry, victims []int32) bool {
 // The Scheduler must match the reference exactly over sequences of cycles on random trees, with
 // several flavors and groups, taints, partial admission, evictions and departures.
 func TestCyclesAgainstNaive(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	seen := map[string]int{}
 	for seed := range uint64(1600) {
 		if !fulltest.IsOn() && seed == 200 {

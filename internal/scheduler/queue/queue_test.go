@@ -268,6 +268,9 @@ func (p *queuePair) change() {
 }
 
 func TestQueueAgainstNaiveQueue(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, timing := range map[string]Timing{
 		"early":            {Attempt: second / 3000, Backoff: second, MaxBackoff: 10 * second, Early: true},
 		"late":             {Attempt: second / 3000, Backoff: second, MaxBackoff: 10 * second},

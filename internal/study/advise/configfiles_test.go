@@ -104,6 +104,9 @@ func digestOf(s *levers.Setup) sim.Digest {
 }
 
 func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const comment = "# the site's own\twords\n"
 	ofVolcano := func(first, last string) batchCluster {
 		config := "actions: enqueue, allocate, backfill, shuffle\ntiers:\n- plugins: [{name: priority}, %s]\n" +

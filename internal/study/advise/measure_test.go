@@ -52,6 +52,9 @@ func countStopped(c *Choice) int {
 
 // A late `until` changes no delay, but leaves the runs without a ceiling.
 func TestStoppingChangesNoRecommendation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var stopped, changed, lostWork int
 	for seed := range uint64(24) {
 		fields, policy := randomSite(seed)
@@ -105,6 +108,9 @@ func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
 }
 
 func TestTheDelaysAloneGiveTheSameRecommendation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range uint64(12) {
 		fields, policy := randomSite(seed)
 		got := must(Recommend(t.Context(), ask(parse(t, fields), "", policy)))

@@ -62,6 +62,9 @@ func figuresOf(s *sweep) (figures []float64) {
 }
 
 func TestCatchingUpChargesWhatEachStretchWould(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range uint64(60) {
 		for _, log := range []Log{teamsAtQuotas(seed), randomBatches(seed)} {
 			lazy, neverCalm := newSweep(log), newSweep(log)

@@ -221,6 +221,9 @@ policies: [gang-topology]
 
 // The report and the files do not depend on parallelism.
 func TestDeterminismOfWorkers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	files := map[string]string{"a.yaml": queueing, "b.yaml": randomScenario, "c.yaml": strings.Replace(randomScenario, "jobs: 30", "jobs: 60", 1),
 		"corpus.yaml": "apiVersion: gangplan/v1\nkind: Corpus\nseeds: 2\n"}
 	var answers []*gate.Report

@@ -44,6 +44,9 @@ func squeeze(s string) string { return strings.Join(strings.Fields(s), " ") }
 
 // With ten seeds, every row matches package stats applied to the summaries.
 func TestSeeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(10))
 	a, b := load(t, dir+"/policy=gang"), load(t, dir+"/policy=gang-topology")
 	c, err := Compare(a, b, Options{})
@@ -160,6 +163,9 @@ func TestWarnings(t *testing.T) {
 
 // The dimensions that vary within a side define the groups.
 func TestGroups(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := runSweep(t, "matrix:\n  cluster.synthetic.hosts: [2, 3]\n  seed: 1..6\n")
 	byHosts := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{})
 	if len(byHosts.Groups) != 2 || formatDimensions(byHosts.Groups[0].Of) != "hosts=2" || formatDimensions(byHosts.Groups[1].Of) != "hosts=3" || len(byHosts.Groups[0].Seeds) != 6 {

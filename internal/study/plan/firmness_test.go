@@ -60,6 +60,9 @@ workload: {start: empty, jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, dur
 
 // The jobs keep five nodes busy, and the pool's quota covers one.
 func TestBoughtNodesGetQuotaBesideAPoolThatIsAFlavor(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
 prices: {nodeHour: {default: 10}}

@@ -31,6 +31,9 @@ func twoPoolRows(seed uint64, prefix string) (rows string) {
 }
 
 func TestAColumnSelectorsAndPartitionsGetOneAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const nodes = "cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100, labels: {pool: x-h100}}, " +
 		"{name: a, count: 4, gpus: 8, gpuModel: a100, labels: {pool: x-a100}}]}\n"
 	const partitions = "slurm: {partitions: [{name: x-a100, nodes: a}, {name: x-h100, nodes: h}], mapToQueues: true}\n"

@@ -43,6 +43,9 @@ func TestAPurchaseOfOneModelHasThatModelsFigures(t *testing.T) {
 
 // Three jobs of 8 GPUs arrive each day, whose guessed pods fit only the two nodes of h100.
 func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus\n"
 	for day := range 14 {
 		log += strings.Repeat(fmt.Sprintf("%d,3,8\n", 24*day), 3)

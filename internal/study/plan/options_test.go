@@ -80,6 +80,9 @@ func TestSizesBeginWithAnOverload(t *testing.T) {
 }
 
 func TestAPlanWithOffersShowsMoreOfTodaysNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = `cluster: {synthetic: {hosts: 10, gpus: 8}}
 prices: {nodeHour: {default: 10}}
 replays: 2

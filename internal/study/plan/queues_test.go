@@ -78,6 +78,9 @@ func sizeOf(t *testing.T, e *study.Evaluator, target string, vary ...string) *si
 }
 
 func TestAPurchaseForQueuesIsWithinOneNodeOfTheBestDivision(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	sites := uint64(24)
 	if !fulltest.IsOn() {
 		sites = 1

@@ -11,6 +11,9 @@ import (
 )
 
 func TestAPurchaseOffersTheNodesThatMayDoAsAFirstStage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 1.5, 3*3600)
 
 	p := planSite(t, dir, "prices: {nodeHour: {default: 20}}", 0, "p95<=4h")

@@ -28,6 +28,9 @@ const (
 var threePolicies = []string{"per-pod", "gang", "gang-topology"}
 
 func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	shortSeeds := []uint64{1, 17, 20, 32} // small sites that have each feature between them
 	for _, truth := range slices.Concat(drawSites(trueSites), drawAnyModelSites(trueSites)) {
 		if !fulltest.IsOn() && !slices.Contains(shortSeeds, truth.seed) {

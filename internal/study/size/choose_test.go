@@ -165,6 +165,9 @@ func choiceOf(t *testing.T, scenario, target string) (f *PolicyResult, words str
 }
 
 func TestTheChoiceIsTheCheapestOfAllRunsInAnyOrder(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	sites := 24
 	if !fulltest.IsOn() {
 		sites = 2
@@ -260,6 +263,9 @@ func TestChoices(t *testing.T) {
 
 // Too many combinations cost less than the answer to simulate them all.
 func TestALargePurchaseOfSeveralKinds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var nodes, jobs []string
 	for i, model := range []string{"a", "b", "c"} {
 		nodes = append(nodes, fmt.Sprintf("{name: n%s, count: 2, gpus: 8, gpuModel: %[1]s}", model))
@@ -273,6 +279,9 @@ func TestALargePurchaseOfSeveralKinds(t *testing.T) {
 
 // The combinations are too many to simulate, so they are narrowed.
 func TestALargeCombinationOfOffers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	_, words, _ := choiceOf(t, `policies: [backfill]
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: j, count: 122, gpus: 8, duration: 1h}]}

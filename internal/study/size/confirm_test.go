@@ -23,6 +23,9 @@ func pointOn(f *PolicyResult, nodes int) *Point {
 }
 
 func TestASizeThatMeetsTheTargetByLuckIsNotBought(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		more           string
 		nodes, replays int

@@ -46,6 +46,9 @@ func TestJobsThatNeverFitToday(t *testing.T) {
 
 // No node has the model of the job x, and the job y needs eight more of the rare kind than today.
 func TestOnlyJobsThatAPurchaseCanFitCount(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := parse(t, `cluster: {nodes: [{name: a, count: 40, gpus: 8, gpuModel: a100}, {name: h, gpus: 8, gpuModel: h100}]}
 policies: [backfill]
 workload:

@@ -37,6 +37,9 @@ func sizeTwoQueues(t *testing.T, nodes, jobsOfA int, site string, headroom float
 }
 
 func TestTheHeadroomHoldsInABusierMonth(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	quotas := func(a, b int) string {
 		return fmt.Sprintf("queues: [{name: a, quota: {gpu: %d}}, {name: b, quota: {gpu: %d}}]", 8*a, 8*b)
 	}

@@ -25,6 +25,9 @@ func mixOf(t *testing.T, rent float64, more, vary string) *PolicyResult {
 }
 
 func TestTheCheapestMix(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const owned = "prices: {nodeHour: {default: 10}}\n"
 	for _, c := range []struct {
 		rent    float64

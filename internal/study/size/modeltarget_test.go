@@ -34,6 +34,9 @@ func sizeTrace(t *testing.T, cluster, log, target string) (*Question, *PolicyRes
 
 // Three jobs of 8 GPUs arrive each day, whose guessed pods fit only the two nodes of h100.
 func TestWhichJobsATargetOnAModelCovers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const nodes = "{nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: l, gpus: 4, gpuModel: l40s}]}"
 	for _, c := range []struct {
 		name, target string

@@ -70,6 +70,9 @@ func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) 
 }
 
 func TestAPurchaseServesTheHardPeriods(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	rising := quarterOf(func(day int) int { return 3 + 2*(day/56) })
 	falling := quarterOf(func(day int) int { return 5 - 2*(day/56) })
 	for name, c := range map[string]struct {

@@ -133,6 +133,9 @@ func TestTwoNamesOfATierGiveOneTarget(t *testing.T) {
 
 // The log says that the higher tier never waited. In a replay, a quota keeps it two hours behind a wide job, on three nodes as on four.
 func TestFewerNodesKeepTheSimulatedWaitOfAMissedTier(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	rows := [][4]int{{0, 3, 24, 0}, {1, 1, 8, 1}, {4, 1, 8, 1}, {5, 1, 8, 1}}
 	for hour := 6; hour < 24; hour++ { // these keep the mean wait under a minute, so that only the tier is missed
 		rows = append(rows, slices.Repeat([][4]int{{hour, 1, 1, 0}}, 8)...)

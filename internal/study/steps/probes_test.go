@@ -72,6 +72,9 @@ const ratio = "fabric.levels.rack.oversubscription"
 const talkative = "{byGPUs: [{of: [{communication: 0.7}]}]}"
 
 func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, today := range []string{"null", "gang", "backfill"} {
 		d := probed(t, "4x4x8", "today", today)
 		if len(d.Probes) == 0 {
@@ -99,6 +102,9 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 
 // The logs are drawn alike, with other loads. On the medium one, topology pays only without locality, which costs a further point.
 func TestAProbeTriesEachSetupWithTopology(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for log, want := range map[string]bool{"calm": false, "medium": true, "busy": true} {
 		path := filepath.Join("testdata", log+".csv")
 		probes := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5")).Probes

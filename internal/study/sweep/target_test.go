@@ -87,6 +87,9 @@ func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
 }
 
 func TestOnlyALogOfSomePeriodMayHaveABusierMonth(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for hoursApart, want := range map[int]bool{0: false, 24: true} {
 		rows := "submit_hours,duration_hours,gpus\n"
 		for i := range 40 {

@@ -40,6 +40,9 @@ func sweepOfSite(t *testing.T, log, site, axes, target string, asked ...Question
 }
 
 func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		axes, target string
 		triesChanges bool
@@ -139,6 +142,9 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 }
 
 func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for axes, want := range map[string]int{
 		"nodes: [2, 4, 8], timeout: [30m]":                                     0,
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2]":                   1,

@@ -148,6 +148,9 @@ func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 }
 
 func TestTheRecommendationIsWorthNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for axis, want := range map[string]Need{
 		"nodes=2,4,5": {MoreThan: 2, AtMost: 3}, "nodes=2,3,6": {MoreThan: 1, AtMost: 4}, "nodes=2,8": {AtMost: 6}, "nodes=2,3": {MoreThan: 1},
 	} {

@@ -44,6 +44,9 @@ func figureOf(t *testing.T, run *metrics.Run, metric string) float64 {
 }
 
 func TestALoopLastsAsLongAsItsCauseAndTakesFewRounds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const days = 14 * 24 * time.Hour
 	for name, scenario := range map[string]string{
 		"with latencies":    circle("14d"),

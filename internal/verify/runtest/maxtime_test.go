@@ -43,6 +43,9 @@ workload: {jobs: [{id: long, gpus: 8, duration: 60h}, {id: short, submit: 1h, gp
 }
 
 func TestACapKeepsEveryAccount(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	stopped := 0
 	for seed := range 2 * propertySeeds() {
 		s := underEveryPolicy(seed)

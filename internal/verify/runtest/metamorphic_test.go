@@ -137,6 +137,9 @@ func near(a, b float64) bool { return a == b || math.Abs(a-b) <= 1e-6*max(1, mat
 // TestMetamorphic runs random scenarios under all policies. The results must satisfy invariants, and
 // must not move under a harmless change. The seeds take the changes in turn.
 func TestMetamorphic(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const changesPerSeed = 3
 	seeds := len(harmlessChanges)
 	if fulltest.IsOn() {

@@ -141,6 +141,9 @@ func withoutJobsThatNeverFit(s object, runs map[string]metrics.Run) object {
 
 // The seeds take both timings in turn. For every third, all nodes are in one rack.
 func TestNodesOutOfServiceChangeNoWait(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range propertySeeds() {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			drawn := func() object {

@@ -234,6 +234,9 @@ func everNeverFitted(o *study.Outcome, j int) bool {
 }
 
 func TestVerdictsAreCompleteAndTrue(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	seeds := uint64(600)
 	if !fulltest.IsOn() {
 		seeds = 100

@@ -14,6 +14,9 @@ import (
 // Each day on two nodes, one job waits four hours for lack of nodes. Another waits nine hours if two small ones are spread, and
 // the log gives it some hours.
 func TestAnAxisOfPackingGetsNoCreditForTheErrorOfTodaysReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		recordedHours int
 		target        string

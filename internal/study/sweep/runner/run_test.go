@@ -43,6 +43,9 @@ func TestMain(m *testing.M) {
 
 // One worker or many: the same bytes.
 func TestDeterminismOfWorkers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	want := finished(t, planOf(t, small), 1)
 	if len(files(t, want)) < 12*3 {
 		t.Fatalf("only %d files", len(files(t, want)))
@@ -124,6 +127,9 @@ func interrupt(t *testing.T, p *Plan, o Options, after int) {
 
 // A repeated sweep reuses all cells, and a changed study reuses the unchanged ones.
 func TestResume(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := t.TempDir()
 	matrix := func(timeouts string) string {
 		return "matrix: {policy: [gang, random], waitForPodsReady.timeout: [" + timeouts + "]}\n"
@@ -187,6 +193,9 @@ func TestTheSameCellsAtTheSameTime(t *testing.T) {
 
 // A changed study removes the old results when it starts. An unchanged study keeps them.
 func TestResultsOfAnotherStudy(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	available := func(dir string) (names []string) {
 		for _, name := range []string{sweep.IndexFile, sweep.PlotsDir, sweep.DataDir, sweep.RunsFile} {
 			if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
