@@ -60,3 +60,30 @@ func TestOnlyUnreadPatchesMayHaveNewGates(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStatesOfGatesInTheNewestReleases(t *testing.T) {
+	for _, c := range []struct {
+		gate, release string
+		want          Period
+	}{
+		{"StructuredAuthenticationConfiguration", "1.36", Period{IsOn: true, IsLocked: true}},
+		{"StructuredAuthenticationConfiguration", "1.37", Period{IsAbsent: true}},
+		{"BtreeWatchCache", "1.37", Period{IsAbsent: true}},
+		{"CRDValidationRatcheting", "1.38", Period{IsAbsent: true}},
+		{"DRAConsumableCapacity", "1.38", Period{IsOn: true}},
+		{"DRAFractionalCapacityRange", "1.37", Period{}},
+		{"DRAFractionalCapacityRange", "1.38", Period{IsOn: true}},
+		{"DRANodeAllocatableResources", "1.38", Period{}},
+	} {
+		gate, _ := KubeSchedulerGates.Lookup(c.gate)
+		var got Period
+		for _, p := range gate.Periods() {
+			if p.Since != "" && !IsNewer(p.Since, c.release) {
+				got = Period{IsAbsent: p.IsAbsent, IsOn: p.IsOn, IsLocked: p.IsLocked}
+			}
+		}
+		if gate.Name == "" || got != c.want {
+			t.Errorf("%s in %s: got %+v, want %+v", c.gate, c.release, got, c.want)
+		}
+	}
+}
