@@ -46,6 +46,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	im.supply[n.Name].fill(&out, im.gpu)
 	out.GPUModel = im.supply[n.Name].model
 	out.Path = im.paths[n.Name]
+	im.noteUnknownPlace(n.Name, labels)
 	for _, t := range n.T.Spec.Taints {
 		if !strings.HasPrefix(t.Key, conditionTaints) {
 			out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
@@ -68,6 +69,8 @@ func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 			}
 		} else if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
 			value = path[len(path)-1]
+		} else if value == unknownPlace && !im.takesUnknownPlace(label) { // noteUnknownPlace names the node
+			value = "without-label-" + n.Name
 		} else if value == "" {
 			value = "without-label-" + n.Name
 			if im.schedulable(n) {
