@@ -10,6 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/upstream"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -49,6 +51,7 @@ type config struct {
 	hierarchy                                                   bool
 
 	leastWeight, mostWeight, balancedWeight int64
+	balanced                                plugins.BalancedScorer
 	binpack                                 packing
 	network                                 networkConfig
 }
@@ -67,6 +70,7 @@ func newConfig(s policies.Settings) config {
 	c.queueSpecs = batch.Must(parseQueues(s.Get("queues")))
 	c.allPodsAtOnce = s.Get("pods") == "at-once"
 	c.randomTies = s.Get("ties") == "random"
+	c.balanced = plugins.BalancedScorer{Resources: quotaResources, Compared: s.Get("release") == upstream.VolcanoBalance}
 	c.quotaLimits = param.HasQuotaLimits(s)
 	if c.actions[0] != "enqueue" {
 		c.enqueueVoters = nil

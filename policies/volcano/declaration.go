@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -47,6 +48,8 @@ func Declaration() policies.Declaration {
 				Doc: "when pods exist: after enqueue unless the job has podsAtOnce, or at once for all, as for batch Jobs"},
 			{Name: "ties", Values: []string{"first", "random"}, Default: "first",
 				Doc: "choice among nodes with equal scores and equal load: the first in the cluster, or one at random (seeded)"},
+			{Name: "release", Values: []string{upstream.Volcano, upstream.VolcanoBalance}, Default: upstream.Volcano,
+				Doc: "1.16 has that release's balance score, which no longer spreads pods that request only GPUs; the rest of 1.16 is not modelled"},
 			param.QuotaLimits("capability"),
 		},
 		Build: func(s policies.Settings) sim.Policy {
@@ -107,6 +110,9 @@ func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
 		}
 	}
 	c := newConfig(s)
+	if c.balanced.Compared {
+		sentences = append(sentences, "of the changes in Volcano 1.16, only the balance score is modelled")
+	}
 	for _, q := range c.buildQueues(quota.NewTree(cfg.Queues, cfg.Cohorts)) {
 		if !c.hierarchy && q.spec.parent != "" && q.spec.parent != rootQueue {
 			return append(sentences, "parent queues limit nothing, as in Volcano without enableHierarchy in the plugin capacity")

@@ -1,4 +1,4 @@
-// Package volcano models the scheduler of Volcano 1.15.1.
+// Package volcano models the scheduler of Volcano 1.15.1. Of the changes in 1.16, it has only the balance score.
 //
 // A session is split between the two controllers. The Admitter runs enqueue, so that admission is
 // the phase Inqueue. The Binder runs the other actions in one transaction, in which a statement is

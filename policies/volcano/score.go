@@ -12,7 +12,6 @@ var (
 	leastRequested = plugins.SpreadProfile().Fit
 	mostRequested  = plugins.FitScorer{Strategy: plugins.MostAllocated,
 		Resources: leastRequested.Resources}
-	balanced = plugins.BalancedScorer{Resources: quotaResources}
 )
 
 // packing holds the weights of a binpack score, of nodes or of HyperNodes.
@@ -74,7 +73,7 @@ func (s *scheduler) scoreResources(request *topology.Resources, id int32) float6
 	load.NonZero[topology.Memory] += noMemory * defaults[topology.Memory]
 	load.Add(&n.adjustment)
 	score := s.leastWeight*leastRequested.Score(&demand, &load) +
-		s.balancedWeight*balanced.Score(&demand, &load)
+		s.balancedWeight*s.balanced.Score(&demand, &load)
 	if s.mostWeight > 0 {
 		score += s.mostWeight * mostRequested.Score(&demand, &load)
 	}

@@ -62,7 +62,7 @@ func (r Releases) Facts(f *file.File) notice.Facts {
 	today := f.Policies[0]
 	switch today.Name {
 	case "volcano":
-		return upstream.OtherRelease("Volcano", minorOf(r.Volcano), upstream.Volcano)
+		return upstream.OtherVolcano(minorOf(r.Volcano))
 	case "yunikorn":
 		return upstream.OtherRelease("YuniKorn", minorOf(r.YuniKorn), upstream.YuniKorn)
 	}
@@ -117,6 +117,20 @@ func (s *Settings) UseKubernetes(release string) {
 	declared, isRegistered := policies.Lookup(policy.Name)
 	if nearest := nearestKubernetes(release); isRegistered && declared.Check("kubernetes", nearest) == nil {
 		policy.Params = lists.Merged(policy.Params, map[string]string{"kubernetes": nearest})
+	}
+}
+
+func hasVolcanoBalance(release string) bool { return upstream.IsNewer(release, upstream.Volcano) }
+
+// UseVolcano gives the policy volcano the rules of a release that a chart or the user names.
+func (s *Settings) UseVolcano(release string) {
+	policy := &s.File.Policies[0]
+	if policy.Name != "volcano" {
+		return
+	}
+	delete(policy.Params, "release")
+	if hasVolcanoBalance(release) {
+		policy.Params = lists.Merged(policy.Params, map[string]string{"release": upstream.VolcanoBalance})
 	}
 }
 

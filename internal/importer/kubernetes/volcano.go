@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/kube"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/policies/volcano"
@@ -60,6 +61,9 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 	im.noteVolcanoNodes()
 	im.noteNamespaceQueues()
 	d, params := volcano.Declaration(), map[string]string{}
+	if hasVolcanoBalance(im.dump.VolcanoRelease) {
+		params["release"] = upstream.VolcanoBalance
+	}
 	var c volcanoConfig
 	if len(configs) == 0 && isUsed {
 		im.noteDefaultsOf("Volcano", "volcano"+volcanoConfigSuffix)

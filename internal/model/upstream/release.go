@@ -16,6 +16,10 @@ const (
 	DefaultKubernetes = "1.34" // of the policies that bind as kube-scheduler does, except native-gang
 )
 
+// VolcanoBalance is the Volcano that has moved to Kubernetes 1.36, and so scores by how much a pod changes the balance of a node.
+// The policy has that score, but no other change of the release.
+const VolcanoBalance = "1.16"
+
 // IsNewer reports whether a release, such as 1.16 or 0.21.3, comes after another. A minor release includes its patches.
 func IsNewer(release, than string) bool {
 	a, b := numbersOf(release), numbersOf(than)
@@ -35,6 +39,16 @@ func OtherRelease(scheduler, installed, simulated string) notice.Facts {
 	default:
 		return nil
 	}
+	return notice.Facts{{Code: notice.FactOtherRelease, Value: sentence}}
+}
+
+// OtherVolcano is OtherRelease for Volcano, of whose newer releases only the balance score is simulated.
+func OtherVolcano(installed string) notice.Facts {
+	if !IsNewer(installed, Volcano) {
+		return OtherRelease("Volcano", installed, Volcano)
+	}
+	sentence := fmt.Sprintf("Volcano %s is simulated as %s with the balance score of %s, and its other changes are not modelled",
+		installed, Volcano, VolcanoBalance)
 	return notice.Facts{{Code: notice.FactOtherRelease, Value: sentence}}
 }
 
