@@ -178,3 +178,20 @@ func TestSomeGangsAmongSinglePods(t *testing.T) {
 		}
 	}
 }
+
+// The second rack has a job, and the pods request only GPUs. The last job needs a whole rack, so it starts at once only if the
+// gang has taken the fuller one.
+func TestAGangTakesTheFullestRackByTheScoredResources(t *testing.T) {
+	for name, c := range map[string]struct {
+		given     params
+		lastStart int64
+	}{
+		"CPUs and memory":     {nil, 101},
+		"packing":             {params{"profile": "pack"}, 2},
+		"spreading with GPUs": {params{"profile": "custom", "resources": "gpu=1,cpu=1,memory=1"}, 2},
+	} {
+		cfg := cluster(t, 4, 2, job(0, 1000, 1), inOneRack(job(1, 100, 2)), inOneRack(job(2, 10, 4)))
+		cfg.Jobs[0].PodSets[0].Node = "n2"
+		t.Run(name, func(t *testing.T) { run(t, cfg, "native-gang", c.given).wantStarts(t, 0, 1, c.lastStart) })
+	}
+}

@@ -36,6 +36,9 @@ func (p *Placer) UseRandomTies() { p.k.RandomTies = true }
 // HasRandomTies reports whether the Placer breaks ties by seed.
 func (p *Placer) HasRandomTies() bool { return p.k.RandomTies }
 
+// ScoredResources returns the resources of NodeResourcesFit, with their weights.
+func (p *Placer) ScoredResources() []plugins.Weighted { return p.k.Profile.Fit.Resources }
+
 // Observe updates the pod counts of affinity terms and spread constraints.
 func (p *Placer) Observe(v sim.View, s sim.Signal) {
 	switch s.Kind {

@@ -247,7 +247,7 @@ func (b *binder) bestDomain(tx *sim.Tx, j, level int32) int32 {
 		}
 		if b.place(tx, j, d) == 0 {
 			fitting++
-			pods, full, luck := len(b.placed), allocated(tx.View, d), b.luckOf(tx.View, j, d, fitting)
+			pods, full, luck := len(b.placed), b.allocated(tx.View, j, d), b.luckOf(tx.View, j, d, fitting)
 			if cmp.Or(cmp.Compare(pods, most), cmp.Compare(full, fullest), cmp.Compare(luck, luckiest)) > 0 {
 				best, most, fullest, luckiest = d, pods, full, luck
 			}
@@ -290,8 +290,10 @@ func mayHold(v sim.View, j, domain int32) bool {
 	return true
 }
 
-// allocated is MostAllocated over a domain: the sum of the used percentages of CPU and memory.
-func allocated(v sim.View, domain int32) (score int64) {
+// allocated is MostAllocated over a domain: the weighted sum of the used percentages of the resources by which the scheduler
+// scores nodes. Kubernetes prefers the fullest domain even where it prefers the emptiest node. GPUs count only for a job that
+// requests some.
+func (b *binder) allocated(v sim.View, j, domain int32) (score int64) {
 	var used, offered topology.Resources
 	c := v.Cluster()
 	for n := c.Domains[domain].First; n < c.Domains[domain].Last; n++ {
@@ -300,8 +302,10 @@ func allocated(v sim.View, domain int32) (score int64) {
 		}
 		used, offered = used.Plus(v.Used(sim.Physical)[n]), offered.Plus(c.Nodes[n].Allocatable)
 	}
-	for _, r := range []topology.Resource{topology.CPU, topology.Memory} {
-		score += used[r] / max(1, offered[r]/100)
+	for _, w := range b.placer.ScoredResources() {
+		if r := w.Resource; r != topology.GPU || v.Template(j).TotalGPUs() > 0 {
+			score += w.Weight * (used[r] / max(1, offered[r]/100))
+		}
 	}
 	return score
 }
