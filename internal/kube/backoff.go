@@ -23,7 +23,7 @@ type failurePattern struct {
 
 const defaultBackoffLimit = 6
 
-// disruptionAction returns the action of a Job's first rule that matches a pod lost with its node, or "".
+// disruptionAction returns the action of a Job's first rule that matches a pod that is preempted or lost with its node, or "".
 func disruptionAction(c *Controller) string {
 	isDisruption := func(p failurePattern) bool {
 		return p.Type == "DisruptionTarget" && (p.Status == "" || p.Status == "True")
@@ -36,7 +36,7 @@ func disruptionAction(c *Controller) string {
 	return ""
 }
 
-// backoffLimit returns how many pods a batch Job may lose with their nodes, or nil for any number.
+// backoffLimit returns how many pods a batch Job may lose to preemptions or with their nodes, or nil for any number.
 func backoffLimit(c *Controller) *int32 {
 	switch action := disruptionAction(c); {
 	case action == "Ignore":

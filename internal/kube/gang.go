@@ -52,6 +52,7 @@ type part struct {
 	topology    workloads.TopologyRequest // unless the template has Kueue's annotations
 	minCount    int32
 	completions int64
+	parallelism int64             // of a batch Job, which has fewer pods if it has fewer completions
 	labels      map[string]string // that the operator adds to the pods
 	booked      *PodSpec          // the pod from which Kueue computes the quota; nil is the template's
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -38,6 +39,7 @@ func readPlainPod(m *Manifests, o *Object) (gang, error) {
 func batchPart(c *Controller, at Path) part {
 	p := part{name: workloads.WorkersPodSet, count: orOne(c.Spec.Parallelism), template: c.Spec.Template,
 		at: at.To(templatePath...)}
+	p.parallelism = p.count
 	if c.Spec.Completions != nil {
 		p.completions = int64(*c.Spec.Completions)
 		p.count = min(p.count, p.completions)
@@ -62,8 +64,12 @@ func readBatchJob(m *Manifests, o *Object) (g gang, err error) {
 		p.minCount = int32(n)
 	}
 	g = gang{meta: c.Metadata, parts: []part{p}, deadline: c.Spec.ActiveDeadline, backoffLimit: backoffLimit(&c)}
-	if c.Spec.Scheduling != nil {
+	isIgnored := controllerOf(o) != "" && m.dump.skipsOwnedJobs()
+	if c.Spec.Scheduling != nil && !isIgnored {
 		err = applyJobScheduling(o, c.Spec.Scheduling, &g)
+	}
+	if isIgnored && asksForGang(o) && len(m.dump.nativeGroupsOf(o.key())) == 0 {
+		m.notes.Add(notice.Warning("owned-job-is-no-gang", "Kubernetes 1.37 ignores the gang policy of a Job that a %s owns, so such a Job is simulated without it", controllerOf(o)))
 	}
 	return g, err
 }

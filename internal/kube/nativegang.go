@@ -77,14 +77,40 @@ func asksForGang(job *Object) bool {
 	return !decode.IsNull(decode.Child(job.node, "spec", "scheduling", "schedulingPolicy", "gang"))
 }
 
+// controllerOf returns the kind of the controller that owns a batch Job, unless that controller has told the Job controller to make
+// the Job's PodGroup. It returns "" for any other object.
+func controllerOf(job *Object) string {
+	if job.group() != "batch" || job.Kind != "Job" || !decode.IsNull(decode.Child(job.node, "metadata", "annotations", nativeGroup+"/group-template-name")) {
+		return ""
+	}
+	for _, owner := range decode.Items(decode.Child(job.node, "metadata", "ownerReferences")) {
+		if kind := stringField(owner, "kind"); stringField(owner, "controller") == "true" || kind == "CronJob" {
+			return kind
+		}
+	}
+	return ""
+}
+
+// skipsOwnedJobs reports whether the dump shows Kubernetes 1.37, whose Job controller makes no PodGroup for a Job that another
+// controller owns. The Job's spec.scheduling then does nothing.
+func (d *Dump) skipsOwnedJobs() bool {
+	release := cmp.Or(d.KubernetesRelease, d.KubeletRelease)
+	return release != "" && max(release, d.nativeGangs, d.GroupAPIRelease) == "1.37"
+}
+
 // isGangless takes an object with the basic policy, and reports whether that only says that its job is no gang today. Every job of a
 // cluster has that policy until it asks for another, so a replay with gangs must not keep it. In a manifest, it is the user's choice.
 func isGangless(o *Object) bool { return o.served && (o.group() == nativeGroup || o.Kind == "Job") }
 
-// applyJobScheduling applies the spec.scheduling of a Job or a Deployment. The minimum of its gang defaults to all its pods.
+// applyJobScheduling applies the spec.scheduling of a Job or a Deployment. The minimum of its gang defaults to its replicas or its
+// parallelism. A Job with fewer completions than that never has so many pods, and so never starts.
 func applyJobScheduling(job *Object, s *podGroupSpec, g *gang) error {
 	pods := &g.parts[0]
-	switch minimum := s.Policy.Gang.MinCount; {
+	minimum := s.Policy.Gang.MinCount
+	if minimum == 0 && pods.parallelism > pods.count {
+		minimum = int32(pods.parallelism)
+	}
+	switch {
 	case !asksForGang(job) && isGangless(job):
 	case !asksForGang(job):
 		g.minMember = 1
@@ -117,7 +143,8 @@ func (d *Dump) noteNativeGang(o *Object) {
 		release = map[string]string{"Job": "1.37", "Deployment": "1.38"}[o.Kind]
 		hasGang = isGang(own)
 		d.noteTopologyKeys(own)
-		d.native.declare(o.key(), own, o.key()).isOfJob = true
+		s := d.native.declare(o.key(), own, o.key())
+		s.isOfJob, s.isOfOwnedJob = true, controllerOf(o) != ""
 	default:
 		return
 	}

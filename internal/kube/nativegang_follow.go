@@ -25,12 +25,13 @@ type nativeIndex struct {
 
 // nativeSettings is what decides how the pods of a group are placed.
 type nativeSettings struct {
-	isDeclared bool // otherwise pods name it, and the files lack it
-	isOfJob    bool // it is the spec.scheduling of a Job or a Deployment
-	isGang     bool
-	minCount   int32  // 0 is all pods
-	key        string // the node label of which all pods need one value, or ""
-	mode       string // see disruptionMode
+	isDeclared   bool // otherwise pods name it, and the files lack it
+	isOfJob      bool // it is the spec.scheduling of a Job or a Deployment
+	isOfOwnedJob bool // another controller owns that Job
+	isGang       bool
+	minCount     int32  // 0 is all pods
+	key          string // the node label of which all pods need one value, or ""
+	mode         string // see disruptionMode
 
 	priority     string // as written; "" if it has none, or its release does not compare it
 	podsPriority string // of its first pod
@@ -129,7 +130,8 @@ func (d *Dump) nativeGroupsOf(objects ...string) (found []*nativeSettings) {
 	slices.Sort(keys)
 
 	for _, key := range slices.Compact(keys) {
-		if s := d.native.groups[key]; s.isDeclared && (s.isGang || s.key != "" || s.refusesPods()) {
+		s := d.native.groups[key]
+		if isIgnored := s.isOfOwnedJob && d.skipsOwnedJobs(); s.isDeclared && !isIgnored && (s.isGang || s.key != "" || s.refusesPods()) {
 			found = append(found, s)
 		}
 	}

@@ -27,14 +27,17 @@ func (m *Manifests) noteKind(o *Object, j *workloads.Job, first, count int) {
 	if m.dump.GroupAPIRelease == "" || j.Pods() == 1 {
 		return
 	}
-	kind := o.Kind
+	kind, hasGroup := o.Kind, len(m.dump.native.of[o.key()]) > 0
 	if kind == "Job" && o.APIVersion == "batch/v1" {
 		kind = ""
+	}
+	if owner := controllerOf(o); owner != "" && m.dump.skipsOwnedJobs() { // that controller would have to make the PodGroup
+		kind, hasGroup = owner, false
 	}
 	if m.kinds.hasPodGroups == nil {
 		m.kinds.hasPodGroups = map[string]bool{"": true}
 	}
-	if podsets.InNativeGroup(j) || len(m.dump.native.of[o.key()]) > 0 {
+	if podsets.InNativeGroup(j) || hasGroup {
 		m.kinds.hasPodGroups[kind] = true
 	}
 	m.kinds.runs = append(m.kinds.runs, kindRun{kind, first, count})
@@ -44,7 +47,7 @@ func (m *Manifests) noteKind(o *Object, j *workloads.Job, first, count int) {
 func (m *Manifests) noteLastWave(g *gang, j *workloads.Job) {
 	const few = 10
 	p := &g.parts[0]
-	isShort := len(g.parts) == 1 && p.count > 0 && p.completions > p.count && p.completions%p.count != 0
+	isShort := len(g.parts) == 1 && p.parallelism > 0 && p.completions%p.parallelism != 0
 	if isShort && m.dump.GroupAPIRelease != "" && podsets.LacksGangPolicy(j) && len(m.kinds.shortLastWaves) < few {
 		m.kinds.shortLastWaves = append(m.kinds.shortLastWaves, j.ID)
 	}

@@ -3,9 +3,12 @@ package kubernetes
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func TestTheReleaseAndTheGangsOfADump(t *testing.T) {
@@ -72,6 +75,48 @@ func TestTheJobsThatCannotBecomeNativeGangs(t *testing.T) {
 		waves := object("batch/v1", "Job", "j", "", fmt.Sprintf("parallelism: 4, completions: %d, %s", completions, template))
 		if got := importedText(t, node+waves+ofJob).File.Seen.ShortLastWaves; len(got) != want {
 			t.Errorf("%d completions: jobs with a short last wave = %v", completions, got)
+		}
+	}
+}
+
+func TestWhenAJobThatAsksForAGangIsOne(t *testing.T) {
+	dump := func(kubelet, metadata, spec string) string {
+		return fmt.Sprintf("--- {apiVersion: v1, kind: Node, metadata: {name: a}, status: {nodeInfo: {kubeletVersion: %s}, "+
+			"allocatable: {cpu: 64, memory: 1Ti, nvidia.com/gpu: 8}}}\n"+
+			"--- {apiVersion: batch/v1, kind: Job, metadata: {name: j, uid: j, resourceVersion: '1', creationTimestamp: '2026-03-02T06:00:00Z'%s}, "+
+			"spec: {%s, template: {spec: {containers: [{resources: {limits: {nvidia.com/gpu: 1}}}]}}}}\n", kubelet, metadata, spec)
+	}
+	const (
+		gang      = "scheduling: {schedulingPolicy: {gang: {}}}, "
+		ofCron    = ", ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: c, uid: c, controller: true}]"
+		ofScaler  = ", ownerReferences: [{apiVersion: keda.sh/v1alpha1, kind: ScaledJob, name: c, uid: c, controller: true}]"
+		ofSecret  = ", ownerReferences: [{apiVersion: v1, kind: Secret, name: c, uid: c}]"
+		delegated = ", annotations: {scheduling.k8s.io/group-template-name: t}"
+	)
+	type result struct {
+		isGang, lacksPods bool
+		uncovered         string
+	}
+	for name, c := range map[string]struct {
+		objects string
+		want    result
+	}{
+		"no owner":                    {dump("v1.37.1", "", gang+"parallelism: 4"), result{isGang: true}},
+		"a CronJob in 1.37":           {dump("v1.37.1", ofCron, gang+"parallelism: 4"), result{uncovered: "CronJob"}},
+		"another controller in 1.37":  {dump("v1.37.1", ofScaler, gang+"parallelism: 4"), result{uncovered: "ScaledJob"}},
+		"an owner that is none":       {dump("v1.37.1", ofSecret, gang+"parallelism: 4"), result{isGang: true}},
+		"a controller that delegates": {dump("v1.37.1", ofScaler+delegated, gang+"parallelism: 4"), result{isGang: true}},
+		"a CronJob in 1.38":           {dump("v1.38.0", ofCron, gang+"parallelism: 4"), result{isGang: true}},
+		"fewer completions":           {dump("v1.38.0", "", gang+"parallelism: 8, completions: 4"), result{isGang: true, lacksPods: true}},
+		"as many completions":         {dump("v1.38.0", "", gang+"parallelism: 4, completions: 4"), result{isGang: true}},
+		"a minimum that fits them":    {dump("v1.38.0", "", "scheduling: {schedulingPolicy: {gang: {minCount: 4}}}, parallelism: 8, completions: 4"), result{isGang: true}},
+		"fewer completions, no gang":  {dump("v1.38.0", "", "parallelism: 8, completions: 4"), result{}},
+	} {
+		im := importedText(t, c.objects)
+		j := &im.Jobs[0]
+		got := result{podsets.InNativeGroup(j), j.MinMember > j.Pods(), strings.Join(file.Or(im.File.Seen, file.Seen{}).KindsWithoutPodGroups, ",")}
+		if got != c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
 		}
 	}
 }
