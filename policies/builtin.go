@@ -68,6 +68,8 @@ type Gangs struct {
 	IsEveryJob     bool   // a job is a gang even without the label
 	DisruptionMode string // Pod or PodGroup, for the gangs that do not say; "" is Pod
 	RequiredLevel  string // if not empty, a gang that requires no level and fits one domain of this level requires it
+
+	IgnoreDisruptions bool // see sim.Policy.GangsIgnoreDisruptions
 }
 
 // groups returns the rules for the jobs that have a PodGroup.
@@ -93,6 +95,7 @@ func (o Options) Policy() (sim.Policy, error) {
 		TAS:          o.Kueue.Topology != nil,
 		Blind:        o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity),
 		OneTASFlavor: version.Has(kueueversion.OneTASFlavor)}
+	p.GangsIgnoreDisruptions = o.Gangs.IgnoreDisruptions
 	if k, is := admitter.(interface{ KeepsExitingPods() bool }); is {
 		p.KeepsExitingPods = k.KeepsExitingPods()
 	}

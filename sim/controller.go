@@ -118,6 +118,9 @@ type Policy struct {
 	Batch bool
 	// NoGangs says that the policy ignores a job's MinMember, unless the job has a PodGroup of Kubernetes itself.
 	NoGangs bool
+	// GangsIgnoreDisruptions gives every job of several pods a podFailurePolicy that ignores DisruptionTarget. A pod that is
+	// preempted, or lost with its node, then does not count towards the job's BackoffLimit.
+	GangsIgnoreDisruptions bool
 	// Namespaced says that the policy keeps no quotas itself, so that the engine applies Config.ResourceQuotas.
 	Namespaced bool
 	// PodsAtOnce, if set, tells the two kinds of job under Volcano apart. The pods of a job for which

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Interruptions is what failures of nodes and pods cost a group of jobs in the measurement window.
@@ -122,11 +123,15 @@ func (e *Engine) closeRecoveries() {
 }
 
 // countFailedPods schedules the end of a job that has lost more pods than its BackoffLimit allows.
+//
+// The Job controller counts every pod that a scheduler deletes. It does not count the pods of a job that Kueue evicts, because
+// Kueue suspends that job, so evict does not call this function.
 func (e *Engine) countFailedPods(j int32, pods int, c Cause, l loss) {
 	jb := &e.jobs[j]
 	limit := jb.template.BackoffLimit
 	restartedByPolicy := l.event == ""
-	if limit == nil || !c.isFailure() || restartedByPolicy || l.known == Never {
+	isIgnored := e.policy.GangsIgnoreDisruptions && jb.slots > 1 && c != CauseFailure
+	if limit == nil || !c.isFailure() && c != CausePreempted || restartedByPolicy || isIgnored || l.known == Never {
 		return
 	}
 	jb.failedPods += int32(pods)
@@ -135,13 +140,22 @@ func (e *Engine) countFailedPods(j int32, pods int, c Cause, l loss) {
 	}
 }
 
+// deleteGroup preempts a whole job by deleting its pods. That is one eviction, but each pod counts towards the BackoffLimit.
+func (e *Engine) deleteGroup(j int32) {
+	pods := int(e.jobs[j].bound)
+	e.evict(j, CausePreempted)
+	e.countFailedPods(j, pods, CausePreempted, e.deletion(e.termination(j), workloads.PodEvicted))
+}
+
 // exceedBackoffLimit fails a job, which its scheduler may have evicted in the meantime.
 func (e *Engine) exceedBackoffLimit(j int32, c Cause) {
 	jb := &e.jobs[j]
 	if jb.state == Admitted {
-		e.fail(j, c)
+		jb.countUnlessPreempted(c)
+		e.endFailed(j, c)
 		return
 	}
+	jb.endedByPreemption = c == CausePreempted
 	e.emitFor(c.why(), Fail, j, -1, -1, jb.pods)
 	e.withdraw(j, Failed)
 }

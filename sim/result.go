@@ -37,6 +37,9 @@ type JobRow struct {
 	// Abandoned says that the job has a time of cancellation and a guessed duration, as one has that was
 	// cancelled in its log while it waited. Whatever its outcome, its Work is no part of the offered load.
 	Abandoned bool
+	// EndedByPreemption says that the job has Failed because a preemption took it past its BackoffLimit or its MaxRetry, or
+	// triggered one of its Policies that ends it.
+	EndedByPreemption bool
 }
 
 // Result is a finished run.
@@ -176,7 +179,7 @@ func (e *Engine) writeRow(j int32) {
 		r.CancelledAt = jb.finishedAt
 	}
 	r.Held, r.NeverFits = e.heldFor(j), r.NeverFits && !jb.cancels()
-	r.Abandoned = jb.cancels() && spec.Guessed
+	r.Abandoned, r.EndedByPreemption = jb.cancels() && spec.Guessed, jb.endedByPreemption
 	if jb.idealAllReduce > 0 && jb.runNanos > 0 {
 		r.AllReduce, _ = jb.slowdowns.allReduceSum.CeilDiv(uint64(jb.runNanos))
 		r.Locality, _ = jb.slowdowns.localitySum.CeilDiv(uint64(jb.runNanos))

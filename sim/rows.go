@@ -107,7 +107,8 @@ func (l *rowLog) write(j int32, r *JobRow, bounds *Bounds) {
 		last++
 	}
 	l.at[j] = rowPlace{uint32(last), uint32(len(l.pages[last]))}
-	flags := int64(r.State)<<2 | int64(r.Refusal)<<10 | bit(r.NeverFits) | bit(r.Carried)<<1 | bit(r.Abandoned)<<19
+	flags := int64(r.State)<<2 | int64(r.Refusal)<<10 | bit(r.NeverFits) | bit(r.Carried)<<1 | bit(r.Abandoned)<<19 |
+		bit(r.EndedByPreemption)<<20
 	if r.Held != 0 || r.CancelledAt != 0 {
 		flags |= hasConditionWords
 	}
@@ -160,7 +161,7 @@ func (l *rowLog) read(j int, r *JobRow) []byte {
 		rest = unpack(rest, conditions[:])
 	}
 	r.Held, r.CancelledAt = conditions[0], conditions[1]
-	r.Abandoned = w[0]>>19&1 != 0
+	r.Abandoned, r.EndedByPreemption = w[0]>>19&1 != 0, w[0]>>20&1 != 0
 	r.Message = l.messages[j]
 	return rest
 }

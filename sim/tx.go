@@ -44,6 +44,7 @@ const (
 	opAssume
 	opHold
 	opEvict
+	opEvictGroup
 	opPipeline
 	opNominate
 	opEvictPod
@@ -141,15 +142,21 @@ func (tx *Tx) HoldUntil(pod int32, t int64) {
 }
 
 // Evict evicts an admitted job on Commit. Its nodes and quota show as free until then.
-func (tx *Tx) Evict(j int32, c Cause) { tx.evict(j, c, noPreemptor) }
+func (tx *Tx) Evict(j int32, c Cause) { tx.evict(opEvict, j, c, noPreemptor) }
 
 // EvictFor is Evict with CausePreempted. Verdicts and explanations name the preemptor, a job.
-func (tx *Tx) EvictFor(victim, preemptor int32) { tx.evict(victim, CausePreempted, preemptor) }
+func (tx *Tx) EvictFor(victim, preemptor int32) { tx.evict(opEvict, victim, CausePreempted, preemptor) }
 
-func (tx *Tx) evict(j int32, c Cause, preemptor int32) {
+// EvictGroupFor is EvictFor by a scheduler that deletes the pods instead of suspending the job, as kube-scheduler does with a whole
+// PodGroup. Each bound pod counts towards the job's BackoffLimit.
+func (tx *Tx) EvictGroupFor(victim, preemptor int32) {
+	tx.evict(opEvictGroup, victim, CausePreempted, preemptor)
+}
+
+func (tx *Tx) evict(kind opKind, j int32, c Cause, preemptor int32) {
 	tx.e.must(tx.e.jobs[j].state == Admitted, "evict a job that is not admitted")
 	tx.e.simulateEviction(j, -1)
-	tx.do(op{kind: opEvict, a: j, b: int32(c), at: int64(preemptor)})
+	tx.do(op{kind: kind, a: j, b: int32(c), at: int64(preemptor)})
 }
 
 func (tx *Tx) do(o op) { tx.ops = append(tx.ops, o) }
@@ -173,7 +180,7 @@ func (e *Engine) undo(o op) {
 	case opAssume:
 		e.unassume(o.a)
 		e.pods.At(o.a).state = PodPending
-	case opEvict:
+	case opEvict, opEvictGroup:
 		e.simulateEviction(o.a, 1)
 	case opPipeline:
 		e.pipeline(o.a, o.b)
@@ -209,6 +216,10 @@ func (tx *Tx) Commit() {
 			e.simulateEviction(o.a, 1)
 			e.jobs[o.a].preemptor = int32(o.at)
 			e.evict(o.a, Cause(o.b))
+		case opEvictGroup:
+			e.simulateEviction(o.a, 1)
+			e.jobs[o.a].preemptor = int32(o.at)
+			e.deleteGroup(o.a)
 		case opPipeline:
 			e.pipeline(o.a, -1)
 		case opEvictPod:

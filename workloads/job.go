@@ -141,8 +141,8 @@ type Job struct {
 	Policies []LifecyclePolicy `json:",omitempty"`
 	// MaxRetry is the restart by Policies at which the job fails instead; 0 means DefaultMaxRetry.
 	MaxRetry int32 `json:",omitzero"`
-	// BackoffLimit is how many pods it may lose to failures of nodes and pods; one more fails it, as
-	// it does a batch Job. Nil is unlimited.
+	// BackoffLimit is how many pods it may lose to failures of nodes and pods, and to a scheduler that preempts them.
+	// One more fails it, as it does a batch Job. Nil is unlimited.
 	BackoffLimit *int32 `json:",omitempty"`
 
 	// CPU, in milli-cores, and Memory, in bytes, are what a log gives for the whole job, or 0. A scenario divides

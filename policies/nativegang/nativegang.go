@@ -17,6 +17,8 @@ func Declaration() policies.Declaration {
 	own := []policies.Param{
 		{Name: "disruptionMode", Values: []string{"Pod", "PodGroup"}, Default: "Pod",
 			Doc: "from 1.36, whether the scheduler evicts single pods or whole jobs, for jobs whose PodGroup does not say"},
+		{Name: "podFailurePolicy", Values: []string{"by-job", "ignore-disruptions"}, Default: "by-job",
+			Doc: "with ignore-disruptions, no job of several pods counts a preempted pod, or a pod on a lost node, towards its backoffLimit"},
 		{Name: "requiredLevel", Level: true,
 			Doc: "from 1.36, the level that a gang requires if it names none and fits one domain of it; by default none"},
 	}
@@ -29,6 +31,7 @@ func Declaration() policies.Declaration {
 		Configure: func(s policies.Settings, o *policies.Options) {
 			perPod.Configure(s, o)
 			o.Gangs.IsEveryJob, o.Gangs.DisruptionMode, o.Gangs.RequiredLevel = true, s.Get("disruptionMode"), s.Get("requiredLevel")
+			o.Gangs.IgnoreDisruptions = s.Get("podFailurePolicy") == "ignore-disruptions"
 		},
 	}
 }

@@ -12,7 +12,7 @@
 //   - Names: named.go resolves the metrics that the registry lacks, brieffigures.go has those of a brief's columns,
 //     and titles.go words them all.
 //   - Times of jobs: delay.go has the delays that rank runs, waiting.go the causes of waiting, and undone.go the work
-//     that never finishes. cutoff.go bounds the times that the end of a run cuts off.
+//     that never finishes. preemptionfailures.go counts the jobs that preemptions end. cutoff.go bounds the times that the end of a run cuts off.
 //   - Which jobs count: window.go has the measurement window. gpujobs.go leaves out the jobs without GPUs,
 //     services.go the services, and dilution.go keeps added jobs from improving a figure. added.go measures those apart.
 //   - Groups: groups.go divides the jobs. sizes.go, teams.go, tiers.go and models.go measure them by size, team,

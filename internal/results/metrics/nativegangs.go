@@ -16,6 +16,8 @@ type NativeGangs struct {
 	Delays  Delays   `json:"delays"`
 	// IsServed says that a dump shows the API to be on for the kinds of the site's jobs. Only then are native gangs recommended.
 	IsServed bool `json:"api_is_on"`
+	// IsAlpha says that the site's release is Kubernetes 1.37, in which the feature gate that lets a Job ask for a gang is in alpha.
+	IsAlpha bool `json:"is_alpha,omitempty"`
 	// WithKueue has the delays of the best setup with Kueue, if native gangs are recommended in its place. Otherwise it is nil.
 	WithKueue *Delays `json:"with_kueue,omitempty"`
 	// KindsWithoutPodGroups has the kinds of jobs that keep IsServed false, although batch Jobs can ask for a gang.
@@ -24,6 +26,14 @@ type NativeGangs struct {
 	ShortLastWaves []string `json:"jobs_with_short_last_wave,omitempty"`
 	// FewerVictims is nil unless this setup is not the recommended one, and preempts needlessly under Kubernetes 1.37.
 	FewerVictims *FewerVictims `json:"under_kubernetes_1_38,omitempty"`
+}
+
+// Stage returns alpha or beta.
+func (n *NativeGangs) Stage() string {
+	if n.IsAlpha {
+		return "alpha"
+	}
+	return "beta"
 }
 
 // OnKindsWithoutPodGroups is a sentence on NativeGangs.KindsWithoutPodGroups.

@@ -30,6 +30,7 @@ type Replay struct {
 	tiers  *TierFigures
 	hold   *Hold
 	loop   *Loop
+	failed *PreemptionFailures
 }
 
 // The names of a replay's Figures. All but FreeHours, which sums the BlockedAccounts of the window, are metrics too.
@@ -146,6 +147,7 @@ func NewReplay(r *sim.Result) Replay {
 		run.Loop.InLaterReplay = true
 	}
 	run.Users, run.Added = groups.measureUsers(), addedJobsOf(r)
+	run.PreemptionFailures = preemptionFailuresOf(r)
 	run.ModelLoads = modelLoadsOf(run.Groups)
 	run.TierFigures = tierFiguresOf(r, run.Groups)
 	return replayOf(run)
@@ -153,7 +155,7 @@ func NewReplay(r *sim.Result) Replay {
 
 func replayOf(r *Run) Replay {
 	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, added: r.Added, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold, loop: r.Loop}
-	replay.idle = idleHoursByCause(r.Metrics)
+	replay.idle, replay.failed = idleHoursByCause(r.Metrics), r.PreemptionFailures
 	preemptions, _ := r.Metrics.Get(Preemptions)
 	replay.Preemptions = int(preemptions)
 	for _, name := range ofReplay {
@@ -179,6 +181,9 @@ func (r Replay) Run() Run {
 // Loop returns the loop of evictions that NewReplay has found, or nil.
 func (r Replay) Loop() *Loop { return r.loop }
 
+// PreemptionFailures returns those that NewReplay has found, or nil.
+func (r Replay) PreemptionFailures() *PreemptionFailures { return r.failed }
+
 // IsKeptByReplay reports whether Replay.Run has a wait or a delay, of all jobs or of a group.
 func IsKeptByReplay(name string) bool {
 	_, metric := Scope(name)
@@ -197,7 +202,8 @@ func ListOnlyReplay(r *Run) {
 }
 
 // AddReplays makes the run the first of several replays. Its delays and its undone work, also those
-// of its groups, become means over all of them, and Hold and Loop the worst. Every other value stays that of the run itself.
+// of its groups, become means over all of them, and Hold, Loop and PreemptionFailures the worst. Every other value
+// stays that of the run itself.
 func AddReplays(r *Run, later []Replay) {
 	if len(later) == 0 {
 		return
@@ -221,7 +227,8 @@ func AddReplays(r *Run, later []Replay) {
 		}
 		replay.groups, replay.users, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil, nil
 		r.Loop = WorseLoop(r.Loop, replay.loop)
-		replay.idle, replay.loop, replay.added = nil, nil, nil
+		r.PreemptionFailures = WorseFailures(r.PreemptionFailures, replay.failed)
+		replay.idle, replay.loop, replay.added, replay.failed = nil, nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

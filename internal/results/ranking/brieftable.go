@@ -165,7 +165,7 @@ func Outline(r *metrics.Run) *metrics.Run {
 		countsJobs := slices.Contains([]string{metrics.UndoneJobs, submittedJobs, finishedJobs, cancelledJobs}, v.Name)
 		return !ShownInBrief(v.Name) && !metrics.IsPartOfFigure(v.Name) && !countsJobs
 	}
-	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
+	outline := &metrics.Run{Window: r.Window, PreemptionFailures: r.PreemptionFailures, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
 	for _, same := range lists.GroupBy(r.Verdicts, shownKind) {
 		outline.Verdicts = append(outline.Verdicts, same[0])
 	}

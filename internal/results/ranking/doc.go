@@ -43,6 +43,6 @@
 //     labels.go the rows with changes.
 //   - Explanations: sentences.go says who loses and why, with badput.go for the lost GPU time, verdicts.go for
 //     deadlocks and the like, and gangs.go for gang scheduling that does not win.
-//   - Caveats: notes.go collects them. runnotes.go, loops.go, hold.go, operator.go and load.go warn of what a run did.
+//   - Caveats: notes.go collects them. runnotes.go, preemptionfailures.go, loops.go, hold.go, operator.go and load.go warn of what a run did.
 //     network.go, guessedmodels.go and unlogged.go warn of guesses, and quotachange.go and quotasurplus.go of quotas.
 package ranking

@@ -22,7 +22,7 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 
 	// Who loses depends on the rows that the headline offers.
 	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, undecidedRows)
-	onRuns := []notice.Code{unequalWork, notice.UndoneWork, verdictDetail, notice.EngineVerdict, notice.Overloaded}
+	onRuns := []notice.Code{unequalWork, notice.UndoneWork, FailedByPreemption, verdictDetail, notice.EngineVerdict, notice.Overloaded}
 	return slices.Concat(notes.Only(onRuns...), h.lossNotes(), h.undecidedNotes(), notes.Without(onRuns...))
 }
 

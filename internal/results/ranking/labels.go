@@ -23,7 +23,7 @@ const (
 var changeWords = map[string]struct{ noun, meaning string }{
 	"packing":                 {"packing", "pods go to the fullest nodes, so that whole nodes stay free"},
 	gangAdmission:             {"gang admission", "the scheduler admits a job only as a whole"},
-	metrics.NativeGangsChange: {"native gangs", "Kubernetes itself starts all pods of a job together (in beta)"},
+	metrics.NativeGangsChange: {"native gangs", "Kubernetes itself starts all pods of a job together (off by default)"},
 	topology:                  {"topology", "the pods of a job are placed close together in the network"},
 	"locality":                {"locality", "each job asks to have its pods close together"},
 	borrowing:                 {"borrowing", "a queue may use the quota that other queues leave idle"},

@@ -33,12 +33,12 @@ func besideNativeGangs(n *metrics.NativeGangs) []string {
 	return lists.Map(others, func(change string) string { return words[change] })
 }
 
-// whyNativeGangs says that recommended native gangs are in beta, and why the site needs no Kueue. It is nil for other changes.
+// whyNativeGangs says how mature recommended native gangs are, and why the site needs no Kueue. It is nil for other changes.
 func whyNativeGangs(r *metrics.Recommendation) []answer.Sentence {
 	if !r.UsesNativeGangs() || r.NativeGangs == nil {
 		return nil
 	}
-	sentences := []string{"These native gangs need no Kueue, but they are in beta.",
+	sentences := []string{fmt.Sprintf("These native gangs need no Kueue, but they are in %s.", r.NativeGangs.Stage()),
 		"Your cluster already serves their API. If it lacks the feature gate WorkloadWithJob, adding that gate restarts parts of the control plane."}
 	if kueue := r.NativeGangs.WithKueue; kueue != nil {
 		sentences = append(sentences, fmt.Sprintf("Kueue is not clearly better: with Kueue, %s.", delaysClause(*kueue)))
@@ -56,11 +56,14 @@ func OnNativeGangs(r *metrics.Recommendation) (statements []answer.Statement) {
 		return nil
 	}
 	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() && !r.MendsOnlyReplay() && !nobodyWaits(r) {
-		setup := text.List(append(besideNativeGangs(n), "Kubernetes' own gang scheduling (native gangs, in beta)"))
+		setup := text.List(append(besideNativeGangs(n), fmt.Sprintf("Kubernetes' own gang scheduling (native gangs, in %s)", n.Stage())))
 		if slices.Contains(r.Changes, "gang-admission") {
 			setup += " in place of Kueue"
 		}
 		sentences := []string{fmt.Sprintf("With %s, %s.", setup, delaysClause(n.Delays))}
+		if n.Delays.UndoneGPUHours > r.After.UndoneGPUHours && !n.Delays.LeaveOutMostWork() {
+			sentences = append(sentences, fmt.Sprintf("Those delays leave out %s of the work, which never finishes.", share(n.Delays.UndoneShare, 1)))
+		}
 		if len(n.KindsWithoutPodGroups) > 0 {
 			sentences = append(sentences, metrics.OnKindsWithoutPodGroups(n.KindsWithoutPodGroups))
 		}

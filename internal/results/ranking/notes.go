@@ -43,7 +43,7 @@ func (f *Finding) check() notice.List {
 	if f.Outcome == Unranked {
 		return slices.Concat(f.loopNotes(), f.speedNotes(), RunNotes(f.all))
 	}
-	notes := slices.Concat(f.loopNotes(), f.workNotes(), f.undoneNotes(), verdictNotes(f.all), loadNotes(f.all), f.lossNotes())
+	notes := slices.Concat(f.loopNotes(), f.workNotes(), f.undoneNotes(), PreemptionFailureNotes(f.all), verdictNotes(f.all), loadNotes(f.all), f.lossNotes())
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),

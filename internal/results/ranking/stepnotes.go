@@ -13,7 +13,8 @@ import (
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
 	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
-	notes := append(s.loopNotes(), MinorVerdicts([]*Candidate{proposed})...)
+	notes := append(s.loopNotes(), MinorVerdicts([]*Candidate{proposed}).Without(FailedByPreemption)...)
+	notes.Add(PreemptionFailureNotes(s.ownRows())...)
 	for i, n := range notes {
 		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
 		if needsGuessedJobs {

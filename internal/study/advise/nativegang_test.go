@@ -176,8 +176,34 @@ workload: {jobs: [{id: a, pods: 2, gpusPerPod: 8, duration: 1h}, {id: b, pods: 2
 		if isSimulated != want.evictsWholeGangs || has(e.Lines, "all: {}") != want.evictsWholeGangs || !has(e.UndoLines, "restart") {
 			t.Errorf("%s: parameters = %v, edit = %+v", other, st.to.Policy().Params, e)
 		}
+		survives := st.to.Policy().Params["podFailurePolicy"] == "ignore-disruptions"
+		if survives != want.evictsWholeGangs || has(e.Lines, "type: DisruptionTarget") != want.evictsWholeGangs {
+			t.Errorf("%s: the podFailurePolicy does not go with the disruptionMode: parameters = %v, lines = %v", other, st.to.Policy().Params, e.Lines)
+		}
 		if got := site.today.JobsWithShortLastWave(); !slices.Equal(got, want.shortLastWaves) || has(e.Lines, `"b"`) != (got != nil) {
 			t.Errorf("%s: jobs with a short last wave = %v, lines = %v", other, got, e.Lines)
+		}
+	}
+}
+
+func TestTheEditOfNativeGangsFitsTheRelease(t *testing.T) {
+	for release, isAlpha := range map[string]bool{"1.37": true, "1.38": false} {
+		site := siteOf(parse(t, `cluster: {nodes: [{name: n, count: 4, gpus: 8}]}
+policies: [{name: per-pod, kubernetes: '`+release+`'}]
+workload: {jobs: [{id: a, pods: 2, gpusPerPod: 8, duration: 1h}]}`), "")
+		st, err := site.apply(levers.NativeGangs, site.today)
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := st.edits[0]
+		has := func(lines []levers.Passage, name string) bool {
+			return slices.ContainsFunc(lines, func(l levers.Passage) bool { return strings.Contains(l.Text, name) })
+		}
+		if site.today.HasGangsInAlpha() != isAlpha || strings.Contains(e.Caveat, "alpha") != isAlpha || has(e.Lines, "CronJob") != isAlpha {
+			t.Errorf("%s: edit = %+v, want the limits of 1.37: %v", release, e, isAlpha)
+		}
+		if !has(e.Lines, "podgroups/status") || !has(e.UndoLines, "schedulingPolicy.gang") {
+			t.Errorf("%s: the edit lacks the rights of a second scheduler, or its undo waits for every group: %+v", release, e)
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // kube-scheduler has two ways to admit whole gangs: Kueue, and Kubernetes' own gang policy. The search tries only Kueue, because the
-// other is in beta, and a managed control plane may not allow it. This file then sets native gangs beside the result.
+// other is in alpha or beta, and a managed control plane may not allow it. This file then sets native gangs beside the result.
 
 // withNativeGangs returns the setup that has native gangs in place of Kueue, and those of some levers that need no Kueue. It returns
 // nil if the site does not run kube-scheduler alone, if its gangs are native already, or if they are forbidden.
@@ -118,7 +118,8 @@ func (c *Choice) addNativeGangs() (err error) {
 		return nil
 	}
 	r.NativeGangs = &metrics.NativeGangs{Changes: native.levers, Delays: c.native.delays(), IsServed: s.today.ServesNativeGangs(),
-		KindsWithoutPodGroups: s.today.KindsWithoutPodGroups(), ShortLastWaves: s.today.JobsWithShortLastWave()}
+		KindsWithoutPodGroups: s.today.KindsWithoutPodGroups(), ShortLastWaves: s.today.JobsWithShortLastWave(),
+		IsAlpha: s.today.HasGangsInAlpha()}
 	if c.best == native && s.bestWithKueue != nil {
 		r.NativeGangs.WithKueue = new(s.bestWithKueue.replayed.delays())
 	}

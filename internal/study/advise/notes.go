@@ -112,6 +112,9 @@ func (a *Answer) lossNote() notice.Note {
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.
 func (a *Answer) remainingNotes() notice.List {
 	notes := a.lastStep().notes().Without(notice.ExcessQuotas)
+	if failed := a.steps[0].run.PreemptionFailures; failed != nil && !notes.Has(ranking.FailedByPreemption) {
+		notes.Add(ranking.PreemptionFailureNote("without the changes, ", failed, !a.steps[0].run.RanOnce()))
+	}
 
 	const leftOut = "can never finish, and the delays leave them out."
 	var undone notice.Note

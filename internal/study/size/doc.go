@@ -23,6 +23,7 @@
 //     modeltarget.go one on a GPU model, and today.go judges today's nodes.
 //   - Sizes that do not count: load.go and partload.go find an overloaded cluster or part of one, floor.go a size
 //     below the recorded use, and fit.go the jobs that never fit. failures.go counts only the usable GPUs.
+//     preemptionfailures.go finds a size that meets a target only because preemptions end jobs.
 //   - The purchase: purchase.go sets the size against today's, busier.go adds its headroom, odds.go the chances of both, options.go adds the sizes to choose from, and
 //     outlook.go sums them up for a plan. queues.go chooses the quotas to raise. backlog.go shortens the backlog of a
 //     larger cluster, and newcluster.go and services.go size a new one.

@@ -77,7 +77,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	}
 
 	chosen := f.proposed()
-	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
+	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.preemptionFailureNotes(), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.AlternativeNotes(),

@@ -206,7 +206,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	seed.basis.Replays = len(seed.times)
 	for _, replay := range later.measured {
 		seed.loop = metrics.WorseLoop(seed.loop, replay.Loop())
+		seed.failed = metrics.WorseFailures(seed.failed, replay.PreemptionFailures())
 	}
+	seed.gainsByFailures = false // the means decide that anew
 	run := *seed.outline
 	run.Replays = append([]metrics.Replay{{Figures: metrics.FirstFigures(&run)}}, later.measured...)
 	seed.takeIdleHours(&run)

@@ -13,8 +13,15 @@ import (
 // gangGate is the flag without which a kube-scheduler binds the pods of a gang one by one.
 const gangGate = "--feature-gates=GenericWorkload=true"
 
-// firstBeta is the Kubernetes from which a Job can ask for a gang in its own spec.
-const firstBeta = "1.37"
+// gangColumns makes kubectl tell the PodGroups with the gang policy from those with the basic policy.
+const gangColumns = "NAMESPACE:.metadata.namespace,NAME:.metadata.name,GANG:.spec.schedulingPolicy.gang.minCount"
+
+// firstWithJobs is the Kubernetes from which a Job can ask for a gang in its own spec. The feature gates for that and for a
+// required topology are in alpha there, and in beta from the next release.
+const firstWithJobs = "1.37"
+
+// HasGangsInAlpha reports whether the cluster runs the release in which a Job's gang needs a feature gate in alpha.
+func (s *Setup) HasGangsInAlpha() bool { return s.param("kubernetes") == firstWithJobs }
 
 // ServesNativeGangs reports whether an import has seen that the jobs of the cluster can ask for a gang already.
 func (s *Setup) ServesNativeGangs() bool {
@@ -23,7 +30,7 @@ func (s *Setup) ServesNativeGangs() bool {
 
 // hasGangAPI reports whether an import has seen that a batch Job can ask for a gang.
 func (s *Setup) hasGangAPI() bool {
-	return s.Seen() != nil && s.Seen().PodGroups && s.param("kubernetes") >= firstBeta
+	return s.Seen() != nil && s.Seen().PodGroups && s.param("kubernetes") >= firstWithJobs
 }
 
 // KindsWithoutPodGroups returns the kinds of jobs whose controllers may be unable to ask for a gang, although the API is on.
@@ -59,24 +66,29 @@ func useNativeGangs(s *Setup) *Edit {
 		return nil
 	}
 
+	stage := "Kubernetes' own gang scheduling is in beta."
+	if s.HasGangsInAlpha() {
+		stage = "In Kubernetes 1.37, Kubernetes' own gang scheduling needs the feature gate WorkloadWithJob, which is in alpha."
+	}
 	e := &Edit{
-		Text:   "Give each job of several pods Kubernetes' own gang policy, so that kube-scheduler binds all of its pods or none.",
-		Action: "admit whole gangs with Kubernetes' own gang policy",
-		Caveat: "Kubernetes' own gang scheduling is in beta. It has no queues, lends no quota, and reserves no nodes for a large job. " +
-			annotationCaveat,
+		Text:        "Give each job of several pods Kubernetes' own gang policy, so that kube-scheduler binds all of its pods or none.",
+		Action:      "admit whole gangs with Kubernetes' own gang policy",
+		Caveat:      stage + " It has no queues, lends no quota, and reserves no nodes for a large job. " + annotationCaveat,
 		ChangesJobs: true,
 	}
 	e.set("native-gang", "policies[0].name")
 	release := s.param("kubernetes")
-	if release < firstBeta {
+	if release < firstWithJobs {
 		release = upstream.Kubernetes
 		e.setParam("kubernetes", release)
 	}
 	preempts := len(priorities) > 1 && s.param("preemption") == "on"
 	if preempts { // otherwise a gang that loses one pod keeps the GPUs of its other pods
 		e.setParam("disruptionMode", "PodGroup")
+		e.setParam("podFailurePolicy", "ignore-disruptions")
+		e.Caveat += " Each gang also needs a podFailurePolicy that ignores DisruptionTarget, or one preemption can make its Job fail."
 	}
-	if preempts && release == firstBeta {
+	if preempts && release == firstWithJobs {
 		e.risk(Evicts, "In Kubernetes 1.37, a gang that preempts can evict jobs although other nodes are free. Kubernetes 1.38 ends that.")
 	}
 	s.writeNativeGangs(e, preempts)
@@ -103,20 +115,37 @@ func (s *Setup) writeNativeGangs(e *Edit, evictsWholeGangs bool) {
 			"That needs Kubernetes 1.37 or later, and a managed control plane may not allow it.")
 		do.Say("Add these flags to a control plane of Kubernetes 1.37 or later, in this order. Keep the values that the flags have already.")
 	}
-	undo.Say("Wait until `kubectl get podgroups.scheduling.k8s.io --all-namespaces` lists no group of an unfinished job.")
+	undo.Say("Wait until no unfinished job has a PodGroup with the gang policy. This command shows a number under GANG for such a group:")
+	undo.Say("  kubectl get podgroups.scheduling.k8s.io --all-namespaces -o custom-columns=%s", gangColumns)
+	undo.Say("Do not wait for the other groups. With WorkloadWithJob, every new Job without an owner gets a group with the basic policy.")
 	undo.Say("Then take the values that you added out of the flags: first in kube-controller-manager, then in kube-scheduler, and last in kube-apiserver.")
 	undo.Say("Each of them must restart for that.")
 	do.configure("kube-apiserver           --runtime-config=scheduling.k8s.io/v1beta1=true --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
 	do.configure("kube-scheduler           %s", gangGate)
 	do.configure("kube-controller-manager  --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
 	do.Say("If a second kube-scheduler places these jobs, such as one that packs them, it needs the same flag as the first.")
+	do.Say("Unless it has the ClusterRole system:kube-scheduler, also let it get, list and watch podgroups of scheduling.k8s.io,")
+	do.Say("and let it patch and update podgroups/status.")
 
 	do.Say("Add these lines to each new Job of several pods. Without the flags, the API server drops them and reports no error.")
 	do.configure("spec:\n  scheduling:\n    schedulingPolicy:\n      gang: {}")
 	if evictsWholeGangs {
 		do.configure("    disruptionMode:\n      all: {}")
+		do.configure("  podFailurePolicy:\n    rules:\n    - action: Ignore\n      onPodConditions:\n      - type: DisruptionTarget\n        status: \"True\"")
 		do.Say("Your jobs have several priorities. With disruptionMode, kube-scheduler evicts a whole gang instead of single pods,")
 		do.Say("so that the rest of a gang does not hold GPUs while it waits.")
+		do.Say("Never add disruptionMode without the podFailurePolicy. Kubernetes counts each preempted pod towards the Job's backoffLimit,")
+		do.Say("which is 6 by default, so a Job of seven or more pods would fail for good at its first preemption.")
+		do.Say("If a Job has a podFailurePolicy already, make this rule its first. In a JobSet, add the rule to each replicated Job.")
+		do.Say("A podFailurePolicy needs restartPolicy: Never in the pod template. If a Job must keep restartPolicy: OnFailure, give it a far")
+		do.Say("higher backoffLimit instead, such as 100 times its number of pods. Its crashing containers then also restart more often.")
+	}
+	if s.HasGangsInAlpha() {
+		do.Say("In Kubernetes 1.37, spec.scheduling does nothing for a Job that a CronJob or another controller owns. Kubernetes 1.38 mends that.")
+		do.Say("The feature gate WorkloadWithJob is in alpha in 1.37, and in beta from 1.38.")
+	} else if s.param("kubernetes") < firstWithJobs {
+		do.Say("Prefer Kubernetes 1.38, which gangplan has simulated. In 1.37, WorkloadWithJob is in alpha, and spec.scheduling does nothing")
+		do.Say("for a Job that a CronJob or another controller owns.")
 	}
 	do.Say("Leave these lines out of a Job whose completions are no multiple of its parallelism, because its last pods would never start.")
 	if ids := s.JobsWithShortLastWave(); ids != nil {
@@ -134,7 +163,8 @@ func (s *Setup) writeNativeGangs(e *Edit, evictsWholeGangs bool) {
 
 // borrowBesideNativeGangs installs Kueue for its borrowing. Kubernetes' own gangs have no queues, and a ResourceQuota cannot lend.
 func borrowBesideNativeGangs(s *Setup) *Edit {
-	if s.Policy().Declaration.Base != "" || s.param("requiredLevel") != "" || s.param("disruptionMode") != "Pod" { // gang has neither
+	hasOwnRules := s.param("requiredLevel") != "" || s.param("disruptionMode") != "Pod" || s.param("podFailurePolicy") != "by-job" // gang has none of them
+	if s.Policy().Declaration.Base != "" || hasOwnRules {
 		return nil
 	}
 	withQuotas := *s
@@ -145,7 +175,7 @@ func borrowBesideNativeGangs(s *Setup) *Edit {
 	}
 
 	install := installKueue(s)
-	for _, name := range []string{"requiredLevel", "disruptionMode"} {
+	for _, name := range []string{"requiredLevel", "disruptionMode", "podFailurePolicy"} {
 		if _, isGiven := s.Policy().Params[name]; isGiven {
 			install.set("null", "policies[0].%s", name)
 		}
@@ -170,10 +200,14 @@ func requireDomain(s *Setup) *Edit {
 
 	cluster := s.Config.Cluster
 	level := cluster.Levels[cluster.HostLevel()-1]
+	gate := "It needs the feature gate TopologyAwareWorkloadScheduling, which is in beta."
+	if s.param("kubernetes") <= firstWithJobs {
+		gate = "It needs the feature gate TopologyAwareWorkloadScheduling, which is in alpha before Kubernetes 1.38."
+	}
 	e := &Edit{
 		Text:        fmt.Sprintf("Let each gang that fits one %s require it in its PodGroup.", level),
 		Action:      fmt.Sprintf("require one %s for each gang that fits one", level),
-		Caveat:      annotationCaveat + " It needs the feature gate TopologyAwareWorkloadScheduling. " + networkCaveat,
+		Caveat:      annotationCaveat + " " + gate + " " + networkCaveat,
 		ChangesJobs: true,
 	}
 	e.setParam("requiredLevel", level)

@@ -271,6 +271,8 @@ func reclaimWithVolcano(s *Setup) *Edit {
 	do, undo := e.forVolcano()
 	do.Say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
 		"end, and keep the others. Do not add it beside gangpreempt or gangreclaim, with which it may not be combined.")
+	do.Say(onBackoffLimit)
+	do.Say("So first give your batch Jobs a podFailurePolicy that ignores DisruptionTarget, or a far higher backoffLimit.")
 	undo.Say("Remove reclaim from the actions.")
 	if len(seen) > 0 {
 		e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
@@ -278,6 +280,9 @@ func reclaimWithVolcano(s *Setup) *Edit {
 	}
 	return e
 }
+
+// onBackoffLimit belongs to each change that lets a scheduler delete the pods of running jobs. A log does not show the limits of its jobs.
+const onBackoffLimit = "Kubernetes counts each evicted pod of a batch Job towards the Job's backoffLimit, which is 6 by default, and fails the Job beyond it."
 
 func withReclaim(actions []string) string {
 	at := slices.Index(actions, "backfill")

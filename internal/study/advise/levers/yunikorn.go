@@ -181,6 +181,8 @@ func reclaimWithYuniKorn(s *Setup) *Edit {
 	e := &Edit{Text: reclaimText, Caveat: reclaimCaveat}
 	e.risk(Evicts, "YuniKorn can evict running jobs as soon as it has read the new configuration.")
 	do, undo := e.forYuniKorn()
+	do.Say(onBackoffLimit)
+	do.Say("So first give your batch Jobs a far higher backoffLimit. YuniKorn does not mark its victims with DisruptionTarget.")
 	do.Say("%s make these changes, and keep all else.", s.inYuniKornConfig())
 	if s.param("preemption") == "off" {
 		e.setParam("preemption", "on")
