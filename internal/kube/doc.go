@@ -20,6 +20,7 @@
 //   - Reading: file.go and json.go read the text, node.go handles its tree, and objects.go and errors.go keep the
 //     positions. folder.go finds the dumps in a folder, merge.go adds them up, and succession.go dates them.
 //     batch.go finds the configurations of Volcano and YuniKorn, and managed.go who owns a setting.
+//     clone.go copies a dump for a further import.
 //   - Decoding: types.go and the types_*.go files have the structs. decode.go fills them by the tags of schema.go and
 //     formats.go, and rules.go checks them. read.go fills one without checks.
 //   - Pods: requests.go and quantity.go sum their requests, which defaults.go completes. dra.go and dra_models.go

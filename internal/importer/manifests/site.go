@@ -202,8 +202,7 @@ func (p *pair) checkScheduler() error {
 }
 
 func (p *pair) newVersion(s *Set) (*version, error) {
-	own := *s.dump
-	written, err := p.importOf(&own, p.nodes)
+	written, err := p.importOf(s.dump.Clone(), p.nodes)
 	if err != nil {
 		return nil, err
 	}
