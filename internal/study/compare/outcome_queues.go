@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Protection keeps a queue or a tier from paying for the gains of others.
@@ -106,6 +107,30 @@ func (f *fates) queueOf(seed, job int) string {
 		return cmp.Or(logged.RecordedQueue, logged.Tenant, was)
 	}
 	return was
+}
+
+// mostLackAQueue reports whether the jobs that have no queue before the change are over half of all jobs, or have over half of
+// all GPU-hours. It is false if the change lets one of those jobs start.
+func (f *fates) mostLackAQueue() bool {
+	var jobs int
+	var hours, allHours float64
+	for _, m := range f.ofJob {
+		cfg := f.after.Configs[m.seed]
+		own := m.gpuHours
+		if job := cfg.Job(m.job); job.Duration >= workloads.MaxTime { // a service counts until the last submission
+			own *= float64(cfg.Job(cfg.NumJobs()-1).Submit-job.Submit) / float64(job.Duration)
+		}
+		allHours += own
+
+		if f.before.queueOf(m.seed, m.job).Name != gate.NoQueue {
+			continue
+		}
+		if slices.ContainsFunc(f.after.Jobs[m.seed], func(replay []Job) bool { return replay[m.job].started }) {
+			return false
+		}
+		jobs, hours = jobs+1, hours+own
+	}
+	return 2*jobs > len(f.ofJob) || 2*hours > allHours
 }
 
 // candidateOf measures some jobs for the ranking. Its delays cover the jobs that finish on both sides.
