@@ -33,7 +33,7 @@ func (r *reading) badRow(err error) error {
 }
 
 // noteBadRows states what was skipped above every result, since the demand is lower for it. A large loss is a hole.
-func (r concluding) noteBadRows() {
+func (r *reading) noteBadRows() {
 	if r.firstBadRow == nil {
 		return
 	}

@@ -26,7 +26,7 @@ func (r *reading) missingFields() (missing []string) {
 }
 
 // requireColumns returns an error if a job cannot be made of the columns.
-func (r columnFinder) requireColumns() error {
+func (r *reading) requireColumns() error {
 	missing := r.missingFields()
 	if missing == nil {
 		r.isMapped = true

@@ -16,7 +16,7 @@ import (
 )
 
 // conclude completes the counts and tells the user what the rows have shown.
-func (r concluding) conclude(src *tableread.Source) error {
+func (r *reading) conclude(src *tableread.Source) error {
 	t := r.trace
 	if r.table != nil {
 		t.warnings = notice.Join(r.table.Warnings, t.warnings)
@@ -90,7 +90,7 @@ func (r concluding) conclude(src *tableread.Source) error {
 }
 
 // leftOut describes the skipped rows, except for some reasons, or returns "".
-func (r concluding) leftOut(except ...skip) string {
+func (r *reading) leftOut(except ...skip) string {
 	var parts []string
 	var sum int64
 	for _, reason := range slices.Sorted(maps.Keys(r.trace.Skipped)) {
@@ -106,7 +106,7 @@ func (r concluding) leftOut(except ...skip) string {
 
 // checkUnits returns an error if columns that make the jobs have
 // plain numbers without a unit. No range of values tells minutes from seconds.
-func (r concluding) checkUnits() error {
+func (r *reading) checkUnits() error {
 	if r.fractional && !r.notSerial && !r.unitless[roleSubmit] && r.latest-r.earliest < minute && !r.own && r.Columns == nil {
 		r.warn("serial-dates", "the submissions may be seconds or a spreadsheet's dates, which count days: for dates use %s",
 			r.remap(roleSubmit, "days"))
@@ -133,7 +133,7 @@ func (r concluding) checkUnits() error {
 var unitNames = map[int64]string{1e6: "ms", second: "seconds", minute: "minutes", hour: "hours", day: "days"}
 
 // concludeClocks decides which time of the file is time 0.
-func (r concluding) concludeClocks() {
+func (r *reading) concludeClocks() {
 	switch {
 	case r.Arrivals != "" || r.own:
 		return

@@ -40,7 +40,7 @@ func (r *reading) readCoverageCell(column int) {
 }
 
 // concludeCoverage joins what the file states with what its rows have shown.
-func (r concluding) concludeCoverage() error {
+func (r *reading) concludeCoverage() error {
 	t := r.trace
 	shown := t.coverage
 	if r.table != nil {
@@ -50,6 +50,7 @@ func (r concluding) concludeCoverage() error {
 		}
 		t.coverage = stated
 		t.coverage.Add(shown.Holes...)
+		t.coverage.OverlaysFiles = shown.OverlaysFiles
 	}
 	t.coverage.Pending = r.pendingJobs()
 

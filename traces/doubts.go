@@ -59,7 +59,7 @@ type watchedColumn struct {
 }
 
 // watchUnused finds the columns that decisiveNames matches, unless their field has one or the user has said none.
-func (r columnFinder) watchUnused() {
+func (r *reading) watchUnused() {
 	if r.format.read != nil {
 		return
 	}
@@ -133,7 +133,7 @@ func (r *reading) checkUnitlessDuration(elapsed int64) {
 }
 
 // noteDoubts turns the doubts into warnings.
-func (r concluding) noteDoubts() {
+func (r *reading) noteDoubts() {
 	if r.bound == nil || r.format.name == "sacct" {
 		return
 	}
@@ -169,7 +169,7 @@ func (r concluding) noteDoubts() {
 const nodesAsGPUs notice.Code = "nodes-as-gpus"
 
 // noteNodesAsGPUs warns of sizes that seem to count nodes.
-func (r concluding) noteNodesAsGPUs() {
+func (r *reading) noteNodesAsGPUs() {
 	at := r.roles[roleGPUs].column
 	if at < 0 || r.NodeGPUs == 1 || r.format.columns != "" {
 		return
@@ -192,7 +192,7 @@ func (m *mapping) nameOf(f role) string {
 
 // noteAssumedUnits states the unit that a layout was recognised to have. The unit is a guess if other projects
 // reuse the layout, or if the log then lasts only hours.
-func (r concluding) noteAssumedUnits() {
+func (r *reading) noteAssumedUnits() {
 	if r.clocks&relative == 0 { // dates and Unix times show their unit
 		r.assumedUnits = lists.Filter(r.assumedUnits, func(f role) bool { return f >= roleDuration })
 	}
@@ -220,7 +220,7 @@ func (r concluding) noteAssumedUnits() {
 }
 
 // assumedAs returns the user's mapping with a suffix, such as _minutes, for each assumed unit.
-func (r concluding) assumedAs(suffix string) map[string]string {
+func (r *reading) assumedAs(suffix string) map[string]string {
 	columns := map[string]string{}
 	maps.Copy(columns, r.Columns)
 	for _, f := range r.assumedUnits {
@@ -230,7 +230,7 @@ func (r concluding) assumedAs(suffix string) map[string]string {
 }
 
 // lengthsIn gives a figure by which the owner of a log can tell the assumed unit from another.
-func (r concluding) lengthsIn(assumed, other int64) string {
+func (r *reading) lengthsIn(assumed, other int64) string {
 	subject, ns := "the longest job runs", r.longest
 	if r.latest > r.earliest && slices.Contains(r.assumedUnits, roleSubmit) {
 		subject, ns = "the log spans", r.latest-r.earliest

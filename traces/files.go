@@ -109,7 +109,7 @@ func (r *reading) nextFile() error {
 }
 
 // noteOverlap warns where a log may hold the same period twice, or only seems to.
-func (r concluding) noteOverlap() {
+func (r *reading) noteOverlap() {
 	// Exports are expected to overlap. Within one, the rows may also be tasks under the id of their job.
 	if areMany := 10*r.repeats > r.trace.Rows; areMany && len(r.exports) == 1 && r.format.name != "sacct" {
 		r.trace.warnings.Add(notice.Doubt("repeated-records", "%d of %d rows repeat an earlier job, and were left out", r.repeats, r.trace.Rows).
@@ -117,18 +117,23 @@ func (r concluding) noteOverlap() {
 	}
 	r.noteSimilar()
 	sharesClock := r.clocks != relative || r.repeats > 0 || !r.idsUnordered
-	if len(r.More) > 0 && !sharesClock && r.overlapExceeds(r.latest/2) {
+	coincides := func(first, reached int64) bool { // the second case is a month that begins together with a week
+		return reached-first > r.latest/2 || first < reached/10
+	}
+	if len(r.More) > 0 && !sharesClock && r.someExportBegins(coincides) {
+		r.trace.coverage.OverlaysFiles = true
 		r.trace.warnings.Add(notice.Doubt("overlapping-files", "the times of several files count from 0, so their jobs run side by side").
 			WithRemedy(": ", "if they cover different periods, export them with dates"))
 	}
 }
 
-// overlapExceeds reports whether an export begins more than some ns before an earlier one ends.
-func (r *reading) overlapExceeds(ns int64) bool {
+// someExportBegins reports whether the first submission of an export meets a condition. reached is the last submission of the
+// exports that begin earlier, or 0.
+func (r *reading) someExportBegins(isEarly func(first, reached int64) bool) bool {
 	byStart := func(a, b *export) int { return cmp.Compare(a.earliest, b.earliest) }
 	var reached int64
 	for _, x := range slices.SortedFunc(slices.Values(r.exports), byStart) {
-		if reached-x.earliest > ns {
+		if isEarly(x.earliest, reached) {
 			return true
 		}
 		reached = max(reached, x.latest)

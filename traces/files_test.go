@@ -102,3 +102,21 @@ func TestRisingIDsShowThatFilesShareAClock(t *testing.T) {
 		}
 	}
 }
+
+func TestFilesThatEachCountFromZeroAreOverlaid(t *testing.T) {
+	const month = header + "z,10,5,1\ny,2000,5,1\n"
+	for name, c := range map[string]struct {
+		other string
+		want  bool
+	}{
+		"another month":            {"b,20,5,1\na,2010,5,1\n", true},
+		"a week that begins first": {"b,0,5,1\na,500,5,1\n", true},
+		"a week that begins later": {"b,20,5,1\na,500,5,1\n", true},
+		"the next month":           {"b,1990,5,1\na,4000,5,1\n", false},
+		"an overlapping export":    {"z,10,5,1\na,4000,5,1\n", false},
+	} {
+		if got := mustReadFiles(t, month, header+c.other).Coverage().OverlaysFiles; got != c.want {
+			t.Errorf("%s: overlaid = %v, want %v", name, got, c.want)
+		}
+	}
+}

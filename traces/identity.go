@@ -98,7 +98,7 @@ var ofPart = regexp.MustCompile(`\b(task|array|instance|rank|replica|step|attemp
 var ofAttempt = regexp.MustCompile(`attempt|node|host|^pod|^row$`)
 
 // findIdentity decides by which columns a record is repeated. Many jobs can share a name.
-func (r columnFinder) findIdentity() {
+func (r *reading) findIdentity() {
 	var parts []int
 	for i, name := range r.header {
 		if i != r.roles[roleID].column && (name == "row" || i == r.roles[roleCluster].column || ofPart.MatchString(inWords(name))) {

@@ -42,7 +42,7 @@ func (r *reading) similarityHash(j *job) uint64 {
 }
 
 // noteSimilar warns of the similar jobs. Retries and batches explain a few; more in several files stop the answer.
-func (r concluding) noteSimilar() {
+func (r *reading) noteSimilar() {
 	const code, fewest = "overlapping-files", 20
 	count := r.similar.count
 	areMany := count >= fewest && 50*count > r.jobs

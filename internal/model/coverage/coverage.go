@@ -20,6 +20,10 @@ type Coverage struct {
 
 	// Pending counts the jobs that still waited at the end. The source has no run time for them, and so leaves them out.
 	Pending int
+
+	// OverlaysFiles says that the log has several files whose times each count from 0. Their jobs then run side by side,
+	// although the files may be of different periods.
+	OverlaysFiles bool
 }
 
 // Begin returns the ns from time 0 at which the source becomes complete. start is the date of time 0, which may be the zero time.

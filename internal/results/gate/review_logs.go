@@ -13,6 +13,9 @@ import (
 
 // This file joins the reviews of one change of manifests on the logs of a corpus.
 
+// SeparateFiles is the code of the finding that the undated files of a log were judged one by one.
+const SeparateFiles notice.Code = "separate-files"
+
 // reviewsLogs reports whether each scenario has a review of its own. Report.Review then has what they share.
 func (g *Report) reviewsLogs() bool { return len(g.Scenarios) > 0 && g.Scenarios[0].Review != nil }
 

@@ -1,10 +1,13 @@
 package check
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -22,10 +25,11 @@ type Logs struct {
 	withoutLog []string // the names of the other scenarios
 }
 
-// Log is a scenario with a job log.
+// Log is a scenario with a job log, or one undated file of a log.
 type Log struct {
 	Name, File string
-	Scenario   *file.File
+	Scenario   *file.File      // nil if flags give the log and its nodes
+	Part       *file.TraceFile // the only file of that log to replay; nil for all
 
 	// The caller sets these, which the function Review takes too, before Logs.Review.
 	Review        gate.Review
@@ -57,6 +61,27 @@ func ReadLogs(dir string, names []string) (*Logs, error) {
 	return logs, nil
 }
 
+// LogsOfFiles makes a corpus of the undated files of a log that flags give. dir is the name of that corpus.
+func LogsOfFiles(dir string, files []file.TraceFile) *Logs {
+	return &Logs{dir: dir, All: new(Log).Parts(files)}
+}
+
+// Parts returns a log for each of the files of l. Each has the name of its file, with the folder if another file has that name too.
+func (l *Log) Parts(files []file.TraceFile) (parts []*Log) {
+	names := lists.Map(files, func(f file.TraceFile) string { return path.Base(filepath.ToSlash(f.File)) })
+	if len(lists.Distinct(names)) < len(names) {
+		names = lists.Map(files, func(f file.TraceFile) string { return filepath.ToSlash(f.File) })
+	}
+	for i := range files {
+		part := &Log{Name: names[i], File: cmp.Or(l.File, filepath.ToSlash(files[i].File)), Scenario: l.Scenario, Part: &files[i]}
+		if l.Name != "" {
+			part.Name = l.Name + " · " + part.Name
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
 // Review judges the change on each log, as the function Review does on one. A log whose replays spread widely gets more.
 // An error names the scenario.
 func (l *Logs) Review(ctx context.Context, o Options) (*gate.Report, error) {
@@ -72,6 +97,10 @@ func (l *Logs) Review(ctx context.Context, o Options) (*gate.Report, error) {
 	for i, log := range l.All {
 		progress.Count(ctx, progress.Tally{Done: i, All: len(l.All), Unit: "logs"})
 		review := log.Review
+		if log.Part != nil {
+			note := notice.Doubt(gate.SeparateFiles, "the files of the log have no dates, so gangplan judged each file as a log of its own")
+			review.Findings = append(review.Findings, note.WithRemedy(". ", "If their jobs ran side by side, join the files with `gangplan trace convert`"))
+		}
 		if err := judge(ctx, &review, log.Before, log.After, o, true); err != nil {
 			return nil, fmt.Errorf("%s: %w", log.File, err)
 		}

@@ -2,10 +2,22 @@ package site
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
+
+// OverlaidFiles is the error of ForChange for a log of several files whose times each count from 0. Together they would make a load
+// that the cluster may never have had, and the harm of a change can vanish in that load.
+type OverlaidFiles struct {
+	Files []file.TraceFile // relative to Options.Dir
+}
+
+func (e *OverlaidFiles) Error() string {
+	return fmt.Sprintf("the times of %d files count from 0: expected one log at a time", len(e.Files))
+}
 
 // ForChange returns what the two sides of a change of manifests share: the log on its nodes, with the settings that it shows under
 // Options.Manifests, which are those before the change. The site starts empty, and has the scheduler of neither side.
@@ -16,6 +28,10 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 	r, err := read(&shared, nil)
 	if err != nil {
 		return nil, err
+	}
+
+	if log := r.input.Generated; log.LogCovers().OverlaysFiles {
+		return nil, &OverlaidFiles{log.Parsed().Workload.Trace.Files()}
 	}
 
 	facts := statedFacts(&shared, nil)

@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/gate"
+)
+
+// twoQueues returns manifests in which llm and vision each own 8 GPUs. limit is added to the quota of llm.
+func twoQueues(limit string) string {
+	const queue = "\n---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: ClusterQueue, metadata: {name: %s}, spec: {namespaceSelector: {}, cohortName: all, " +
+		"resourceGroups: [{coveredResources: [nvidia.com/gpu], flavors: [{name: gpu, resources: [{name: nvidia.com/gpu, nominalQuota: 8%s}]}]}]}}"
+	return "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: gpu}}" + fmt.Sprintf(queue, "llm", limit) + fmt.Sprintf(queue, "vision", "")
+}
+
+// pairsOfJobs returns a log in which a queue submits two jobs of 8 GPUs and 4 hours each day, from some second on.
+func pairsOfJobs(queue string, from int) string {
+	log := "id,submit_seconds,duration_seconds,gpus,queue\n"
+	for i := range 12 {
+		log += fmt.Sprintf("%s%d,%d,14400,8,%s\n", queue, 99-i, from+i/2*86400+i%2, queue)
+	}
+	return log
+}
+
+func TestTheGateJudgesUndatedFilesOneByOne(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "before.yaml", twoQueues(""))
+	write(t, "after.yaml", twoQueues(", borrowingLimit: 0"))
+	for _, folder := range []string{"undated", "dated", "consecutive", "corpus"} {
+		if err := os.Mkdir(folder, 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write(t, "undated/march.csv", pairsOfJobs("llm", 0))
+	write(t, "undated/april.csv", pairsOfJobs("vision", 0))
+	write(t, "corpus/site.yaml", "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
+		"workload: {trace: {file: ../undated/march.csv, more: [../undated/april.csv]}}}")
+	const check = "check --before before.yaml --after after.yaml --set replays=1 "
+
+	for _, logs := range []string{"--trace undated --nodes 2x8", "--trace undated/march.csv --trace undated/april.csv --nodes 2x8", "corpus"} {
+		report := gateReport(t, check+logs)
+		got := map[string]gate.Decision{}
+		for _, s := range report.Scenarios {
+			got[strings.TrimPrefix(s.Name, "site · ")] = s.Verdict
+		}
+		want := map[string]gate.Decision{"march.csv": gate.IsWorse, "april.csv": gate.IsUntested}
+		if report.Passed || !maps.Equal(got, want) || !notice.List(report.Review.Findings).Has(gate.SeparateFiles) {
+			t.Errorf("%s: passed = %v with %v and the findings %v, want a failure with %v", logs, report.Passed, got, report.Review.Findings, want)
+		}
+	}
+
+	const unixTime = 1_770_000_000
+	for folder, first := range map[string]int{"dated": unixTime, "consecutive": 0} {
+		write(t, folder+"/march.csv", pairsOfJobs("llm", first))
+		write(t, folder+"/april.csv", pairsOfJobs("vision", first+6*86400))
+		if report := gateReport(t, check+"--nodes 2x8 --trace "+folder); len(report.Scenarios) > 0 || report.Review.Jobs != 24 {
+			t.Errorf("%s files: %d logs with %d jobs, want one log of 24", folder, len(report.Scenarios), report.Review.Jobs)
+		}
+	}
+	expectCommand(t, "run undated --nodes 2x8 --policy kueue --replays 1 -o json", exitOK, `"overlapping-files"`)
+}
+
+func TestTheGateCannotJudgeWithoutTheQueueOfMostJobs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "before.yaml", twoQueues(", borrowingLimit: 0"))
+	write(t, "after.yaml", twoQueues(""))
+	_, renamed, _ := strings.Cut(pairsOfJobs("vision-gpu", 5), "\n")
+	write(t, "jobs.csv", pairsOfJobs("llm", 0)+renamed+"last,600000,60,1,vision-gpu\n")
+
+	const check = "check --before before.yaml --after after.yaml --trace jobs.csv --nodes 2x8 --set replays=1"
+	if report := gateReport(t, check); report.Passed || report.Review.Verdict != gate.NotJudged {
+		t.Errorf("passed = %v as %s, want a failure as %s", report.Passed, report.Review.Verdict, gate.NotJudged)
+	}
+	write(t, "after.yaml", strings.Replace(twoQueues(", borrowingLimit: 0"), "name: vision", "name: vision-gpu", 1))
+	if report := gateReport(t, check); len(report.Review.Outcome.Harms) > 0 {
+		t.Errorf("a change that adds the missing queue has the harms %v, want none", report.Review.Outcome.Harms)
+	}
+}
