@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
@@ -342,5 +343,30 @@ func afterOpening(last sim.Transition) sim.Transitions {
 		{Time: 1_500_000_000, Kind: sim.Ready, Job: 0, Rank: 0, Place: 0, Count: 1},
 		{Time: 60 * reporttest.Second, Kind: sim.Submit, Job: 1, Rank: -1, Place: 0, Count: 1},
 		last,
+	}
+}
+
+func TestACommentOnACorpusNotifiesNobody(t *testing.T) {
+	const name = "@ops"
+	g := someGate()
+	g.Corpus = name
+	for i := range g.Scenarios {
+		s := &g.Scenarios[i]
+		s.Name, s.Notes, s.Notices = name, []string{name}, []notice.Notice{{Text: name}}
+		for k := range s.Policies {
+			p := &s.Policies[k]
+			p.Label, p.Notes = name, []string{name}
+			for m := range p.Metrics {
+				p.Metrics[m].Name = "queue." + name
+			}
+		}
+	}
+	for _, o := range []Options{{}, {Verbose: true}} {
+		if got := g.markdown(SummaryLimit, o); strings.Contains(got, name) || !strings.Contains(got, "@&#8203;ops") {
+			t.Errorf("the comment mentions %s, or lacks the name:\n%s", name, got)
+		}
+	}
+	if got := written(t, func(w io.Writer) error { return g.Write(w, "table", Options{}) }); !strings.Contains(got, name+" · "+name) {
+		t.Errorf("the terminal lacks the plain names:\n%s", got)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
-// A medium shows the parts of a review. It leaves out empty ones.
+// A medium shows the parts of a report. It leaves out empty ones.
 type medium interface {
 	verdict(passed bool, title string)
 	heading(title string)
@@ -21,6 +21,12 @@ type medium interface {
 	details(title string, items []string) // a list that few readers need
 	table(g *tableprint.Grid)
 	legend(terms []term) // explains the table above it
+
+	// These are the parts of a report on a corpus with baselines.
+	scenario(s *Scenario) // what concerns all its policies
+	policy(mark, title, headline string, notes []string)
+	metrics(header []string, lines []tableprint.Line, leftOut int)
+	difference(title, lines string)
 }
 
 // A term is a word of a table with its meaning.
@@ -101,6 +107,39 @@ func (t terminal) fitted(g *tableprint.Grid) {
 	t.out.Fitted(g)
 }
 
+func (t terminal) scenario(s *Scenario) {
+	switch {
+	case s.Problem != "":
+		t.out.Hanging("✗ "+s.Name+":", s.Problem)
+	case s.Baseline != "":
+		t.out.Printf("%s: baseline %s\n", s.Name, s.Baseline)
+	}
+	for _, note := range s.Notes {
+		t.out.Hanging("  "+s.Name+":", note)
+	}
+}
+
+func (t terminal) policy(mark, title, headline string, notes []string) {
+	t.out.Hanging(mark+title+":", headline)
+	for _, note := range notes {
+		t.out.Hanging("   ", note)
+	}
+}
+
+func (t terminal) metrics(header []string, lines []tableprint.Line, leftOut int) {
+	t.out.Table(header, lines)
+	if leftOut > 0 {
+		t.out.Printf("  and %s more: --verbose\n", whole(float64(leftOut)))
+	}
+}
+
+func (t terminal) difference(title, lines string) {
+	t.out.Printf("  %s:\n", title)
+	for line := range strings.Lines(lines) {
+		t.out.Printf("  %s", line)
+	}
+}
+
 // comment is Markdown for a pull request.
 type comment struct{ out *tableprint.Printer }
 
@@ -114,10 +153,11 @@ func asComment(write func(medium)) string {
 // autolink matches the start of a mention, a reference to an issue, or an address.
 var autolink = regexp.MustCompile(`(?i)@|#|\bwww|:/`)
 
-// commentText also keeps a forge from linking a name or notifying its owner, which no escape of Markdown prevents.
-func commentText(s string) string {
-	return autolink.ReplaceAllString(tableprint.MarkdownText(s), "$0&#8203;")
-}
+// unlinked keeps a forge from linking a name or notifying its owner, which no escape of Markdown prevents.
+func unlinked(markdown string) string { return autolink.ReplaceAllString(markdown, "$0&#8203;") }
+
+// commentText returns words as Markdown that is neither markup nor a link.
+func commentText(s string) string { return unlinked(tableprint.MarkdownText(s)) }
 
 func (c comment) verdict(passed bool, title string) {
 	if passed {
@@ -168,6 +208,46 @@ func (c comment) table(g *tableprint.Grid) {
 	for _, row := range g.Rows {
 		c.out.EscapedRow(lists.Map(row, commentText))
 	}
+}
+
+func (c comment) scenario(s *Scenario) {
+	sentences := lists.Filter(append([]string{s.Problem}, s.Notes...), func(sentence string) bool { return sentence != "" })
+	if s.Baseline != "" && s.Baseline != "unchanged" {
+		sentences = append(sentences, "baseline "+s.Baseline)
+	}
+	if len(sentences) > 0 {
+		c.heading(s.Name)
+		c.paragraph(strings.Join(sentences, ". "))
+	}
+}
+
+func (c comment) policy(_, title, headline string, notes []string) {
+	c.heading(title)
+	c.paragraph(headline)
+	for _, note := range notes {
+		c.paragraph(note)
+	}
+}
+
+func (c comment) metrics(header []string, lines []tableprint.Line, leftOut int) {
+	c.out.Printf("\n")
+	c.out.MarkdownRow(header)
+	c.out.Printf("|:--|:-:|%s\n", strings.Repeat("--:|", len(header)-2))
+	for _, l := range lines {
+		c.out.EscapedRow(lists.Map(tableprint.MarkdownCells(l.Row(len(header))), unlinked))
+	}
+	if leftOut > 0 {
+		c.out.Printf("\n%s more\n", whole(float64(leftOut)))
+	}
+}
+
+// difference writes a code block whose fence is longer than any in the lines.
+func (c comment) difference(title, lines string) {
+	fence := "```"
+	for strings.Contains(lines, fence) {
+		fence += "`"
+	}
+	c.out.Printf("\n<details><summary>%s</summary>\n\n%stext\n%s%s\n\n</details>\n", title, fence, lines, fence)
 }
 
 // limit returns how many of n rows or items are shown.

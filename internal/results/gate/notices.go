@@ -56,7 +56,7 @@ func (g *Report) markdownNotices() string {
 	var b strings.Builder
 	out := &tableprint.Printer{W: &b}
 	out.MarkdownList("Notices", g.notices())
-	return b.String()
+	return unlinked(b.String())
 }
 
 // writeOutages lists those of the scenarios' manifests once, since several scenarios may refer to the same.

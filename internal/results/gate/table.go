@@ -61,7 +61,11 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 			quiet++
 			continue
 		}
-		g.writeScenario(out, s, o)
+		terminal{out}.scenario(s)
+		for _, p := range g.shownPolicies(s, o) {
+			g.writePolicy(terminal{out}, s.Name, p, o)
+			out.Printf("\n")
+		}
 	}
 	switch {
 	case quiet > 0 && g.Updated:
@@ -194,24 +198,18 @@ func (p *Policy) improved() int {
 	return n
 }
 
-func (g *Report) writeScenario(out *tableprint.Printer, s *Scenario, o Options) {
-	switch {
-	case s.Problem != "":
-		out.Hanging("✗ "+s.Name+":", s.Problem)
-	case g.Updated:
-		out.Printf("%s: baseline %s\n", s.Name, s.Baseline)
-	}
-	for _, note := range s.Notes {
-		out.Hanging("  "+s.Name+":", note)
-	}
+// shownPolicies returns the policies of a scenario that get a section.
+func (g *Report) shownPolicies(s *Scenario, o Options) (shown []*Policy) {
 	for i := range s.Policies {
 		if p := &s.Policies[i]; (o.Verbose || p.headline(g.Updated) != "") && !s.Fresh {
-			g.writePolicy(out, s.Name, p, o)
+			shown = append(shown, p)
 		}
 	}
+	return shown
 }
 
-func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy, o Options) {
+// writePolicy shows how one policy of a scenario differs from its baseline.
+func (g *Report) writePolicy(out medium, scenario string, p *Policy, o Options) {
 	mark := "✓ "
 	switch {
 	case g.Updated:
@@ -219,22 +217,14 @@ func (g *Report) writePolicy(out *tableprint.Printer, scenario string, p *Policy
 	case p.Fails():
 		mark = "✗ "
 	}
-	out.Hanging(mark+scenario+" · "+p.Label+":", cmp.Or(p.headline(g.Updated), allEqual))
-	for _, note := range p.Notes {
-		out.Hanging("   ", note)
-	}
-	p.Outcome.write(terminal{out}, o)
-	shown, more := p.shown(o, g.Updated)
-	if len(shown) > 0 {
-		out.Table(g.header(shown), g.lines(shown))
-	}
-	if more > 0 {
-		out.Printf("  and %s more: --verbose\n", text.Number(float64(more), 0))
+	out.policy(mark, scenario+" · "+p.Label, cmp.Or(p.headline(g.Updated), allEqual), p.Notes)
+	p.Outcome.write(out, o)
+	if shown, more := p.shown(o, g.Updated); len(shown) > 0 {
+		out.metrics(g.header(shown), g.lines(shown), more)
 	}
 	if p.showsParting(o) {
 		p.Parting.write(out)
 	}
-	out.Printf("\n")
 }
 
 // showsParting leaves the first difference out where the outcome decides, since any edit has one.
@@ -426,11 +416,8 @@ func boundText(v float64) string {
 	return signed(v)
 }
 
-func (p *Divergence) write(out *tableprint.Printer) {
-	out.Printf("  first difference, seed %d:\n", p.Seed)
-	for l := range strings.Lines(p.text()) {
-		out.Printf("  %s", l)
-	}
+func (p *Divergence) write(out medium) {
+	out.difference(fmt.Sprintf("first difference, seed %d", p.Seed), p.text())
 }
 
 func (p *Divergence) text() string {
