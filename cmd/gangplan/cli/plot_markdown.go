@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"errors"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,8 +41,8 @@ func (f *plotFlags) writeMarkdown(cmd *cobra.Command, kind *plots.Kind, paths []
 
 	dir, name := filepath.Dir(f.out), filepath.Base(f.out)
 	folder := strings.TrimSuffix(name, filepath.Ext(name)) + "-charts"
-	document, pictures := deck.Markdown(slides, folder)
-	numbered := figure.NumberIllegibleWords(lists.Map(pictures, func(p deck.Picture) *figure.Chart { return p.Chart })...)
+	pictures := deck.Pictures(slides)
+	numbered := figure.NumberIllegibleWords(lists.Map(pictures, func(p *deck.Picture) *figure.Chart { return p.Chart })...)
 
 	var files []staging.File
 	for _, p := range pictures {
@@ -49,8 +50,10 @@ func (f *plotFlags) writeMarkdown(cmd *cobra.Command, kind *plots.Kind, paths []
 		if err := p.Chart.Write(&png, string(staging.PNG)); err != nil {
 			return err
 		}
-		files = append(files, staging.File{Name: filepath.Join(folder, p.Name), Data: png.Bytes()})
+		p.PNG = png.Bytes()
+		files = append(files, staging.File{Name: filepath.Join(folder, p.Name()), Data: p.PNG})
 	}
+	document := deck.Markdown(slides, pictures, folder)
 
 	// An earlier deck may have had other slides.
 	earlier, err := staging.List(dir, folder)
@@ -61,11 +64,39 @@ func (f *plotFlags) writeMarkdown(cmd *cobra.Command, kind *plots.Kind, paths []
 		isRewritten := slices.ContainsFunc(files, func(file staging.File) bool { return file.Name == path })
 		return deck.IsPictureName(filepath.Base(path)) && !isRewritten
 	})
-	if err := staging.WriteFiles(dir, append(files, staging.File{Name: name, Data: []byte(document)}), outdated...); err != nil {
+	if err := staging.WriteFiles(dir, append(files, staging.File{Name: name, Data: []byte(document)}), unlinked(outdated, dir, name)...); err != nil {
 		return err
 	}
 	if numbered != nil {
 		writeKey(cmd.ErrOrStderr(), numbered, string(staging.PNG))
 	}
 	return nil
+}
+
+// markdownExtensions are those under which a user may keep an edited deck.
+var markdownExtensions = []string{".md", ".markdown", ".mdx", ".qmd", ".rmd"}
+
+// unlinked returns the pictures that no Markdown file in a folder names, apart from the deck that is being replaced.
+// It returns none if it cannot read such a file, since a lost chart may be impossible to draw again.
+func unlinked(pictures []string, dir, replaced string) []string {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil
+	}
+	for _, e := range entries {
+		isMarkdown := slices.Contains(markdownExtensions, strings.ToLower(filepath.Ext(e.Name())))
+		if !isMarkdown || e.Name() == replaced || len(pictures) == 0 {
+			continue
+		}
+		path := filepath.Join(dir, e.Name())
+		if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // such as a broken link or a folder
+			continue
+		}
+		document, err := os.ReadFile(path)
+		if err != nil {
+			return nil
+		}
+		pictures = lists.Filter(pictures, func(picture string) bool { return !bytes.Contains(document, []byte(filepath.Base(picture))) })
+	}
+	return pictures
 }

@@ -1,6 +1,7 @@
 package deck
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"net/url"
 	"regexp"
@@ -18,23 +19,46 @@ import (
 
 // A Picture is the chart of a slide, without the words that the Markdown has as text.
 type Picture struct {
-	Name  string // of its file
 	Chart *figure.Chart
+	PNG   []byte // the caller draws the chart into it
+
+	slide int // from 0
+	kind  Kind
 }
 
-var pictureName = regexp.MustCompile(`^\d\d-[a-z-]+\.png$`)
+// Name returns the name of the picture's file. It has a checksum of the drawing, so that the link in an earlier deck can never
+// lead to the chart of a later deck.
+func (p *Picture) Name() string {
+	sum := sha256.Sum256(p.PNG)
+	return fmt.Sprintf("%02d-%s-%x.png", p.slide+1, p.kind, sum[:4])
+}
 
-// IsPictureName reports whether a file has a name that Markdown gives its pictures.
+var pictureName = regexp.MustCompile(`^\d\d-[a-z-]+(-[0-9a-f]{8})?\.png$`)
+
+// IsPictureName reports whether a file has the name of a Picture, with or without its checksum.
 func IsPictureName(name string) bool { return pictureName.MatchString(name) }
 
 // The size of a picture in inches. It has the shape of the room that pandoc leaves beside the text, and type that can be read there.
 const pictureWidth, pictureHeight = 4.6, 3.7
 
-// Markdown returns a heading for each slide with its text and its table, and the pictures to which it links in a folder.
+// Pictures returns a picture for each slide that has a chart.
+func Pictures(slides []*Slide) (pictures []*Picture) {
+	for i, s := range slides {
+		if s.Chart != nil {
+			c := new(s.Chart.Chart)
+			c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
+			pictures = append(pictures, &Picture{Chart: c, slide: i, kind: s.Kind})
+		}
+	}
+	return pictures
+}
+
+// Markdown returns a heading for each slide with its text and its table. It links to the Pictures of the slides in a folder,
+// which must have been drawn.
 //
 // pandoc keeps a slide on one page only if all its text precedes one picture or one table. So the figures of a slide are a list, and
 // so is a table that stands under a chart.
-func Markdown(slides []*Slide, folder string) (document string, pictures []Picture) {
+func Markdown(slides []*Slide, pictures []*Picture, folder string) string {
 	var blocks []string
 	say := func(words string) {
 		if words != "" {
@@ -75,16 +99,13 @@ func Markdown(slides []*Slide, folder string) (document string, pictures []Pictu
 
 		switch {
 		case s.Chart != nil:
-			picture := Picture{Name: fmt.Sprintf("%02d-%s.png", i+1, s.Kind), Chart: new(s.Chart.Chart)}
-			c := picture.Chart
-			c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
-			pictures = append(pictures, picture)
-			blocks = append(blocks, fmt.Sprintf(`![](%s/%s "%s")`, url.PathEscape(folder), picture.Name, escaped(s.Chart.Title)))
+			at := slices.IndexFunc(pictures, func(p *Picture) bool { return p.slide == i })
+			blocks = append(blocks, fmt.Sprintf(`![](%s/%s "%s")`, url.PathEscape(folder), pictures[at].Name(), escaped(s.Chart.Title)))
 		case s.Table != nil:
 			blocks = append(blocks, pipeTable(s.Table))
 		}
 	}
-	return strings.Join(blocks, "\n\n") + "\n\n", pictures
+	return strings.Join(blocks, "\n\n") + "\n\n"
 }
 
 // mostColumnsBesideText is the number above which PowerPoint breaks the words of a table that shares its slide with text.
