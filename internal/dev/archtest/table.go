@@ -207,10 +207,3 @@ const (
 
 // mostFilesWithoutMap is the number of source files, with doc.go, up to which a package needs no map of them.
 const mostFilesWithoutMap = 40
-
-// mostMethods is the number of methods that one type may have. Any of them may change any field, so a reader of such a type
-// has to know them all.
-const mostMethods = 180
-
-// enginePackage is exempt from mostMethods, because every event of a simulation changes the one state of its Engine.
-const enginePackage = "sim"
