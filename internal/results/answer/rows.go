@@ -41,11 +41,14 @@ func (r Result) Fields() []Field {
 		expectedWaitField("expected_wait_high_seconds", func(wait *Range) *float64 { return &wait.High }),
 		Field{Name: "added_cost_of_30_days", Number: func(row Row) *float64 { return row.AddedCost }})
 	if r.Purchases != nil {
-		own = append(own, Field{Name: "by", Text: func(row Row) string { return row.month.By }},
+		own = append(own, Field{Name: "by", Text: func(row Row) string { return row.By }},
 			Field{Name: "nodes_with_headroom", Number: func(row Row) *float64 { return countOf(*cmp.Or(row.month.NodesWithHeadroom, new(0))) }})
 	}
 	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Chance != nil }) {
 		own = append(own, Field{Name: "chance", Number: func(row Row) *float64 { return row.Chance }})
+	}
+	if step := r.Ruling.BuyAfter; step != "" {
+		own = append(own, Field{Name: "buy_after", Text: func(Row) string { return string(step) }})
 	}
 
 	name := Field{Name: "name", Text: func(row Row) string { return row.Name }}

@@ -269,7 +269,7 @@ func monthOf(p DatedPurchase) string {
 func (r Result) rowsWithPurchases() []Row {
 	rows := slices.Clone(r.Rows)
 	for i, p := range r.Purchases {
-		row := Row{Name: "buy by " + p.By, Policy: r.Ruling.Policy, AddedCost: p.AddedCost, Chance: p.Chance, month: p}
+		row := Row{Name: "buy by " + p.By, By: p.By, Policy: r.Ruling.Policy, AddedCost: p.AddedCost, Chance: p.Chance, month: p}
 		if p.Nodes != nil {
 			row.Nodes = *p.Nodes
 		}
@@ -277,4 +277,14 @@ func (r Result) rowsWithPurchases() []Row {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// withAdvisedMonth adds the first month of a schedule to the Rows if the ruling has the nodes of that month. The other rows are
+// for today's demand, and so none of them is advised.
+func (r Result) withAdvisedMonth() Result {
+	all := r.rowsWithPurchases()
+	if first := len(r.Rows); first < len(all) && all[first].Advised {
+		r.Rows = all[:first+1]
+	}
+	return r
 }

@@ -185,7 +185,7 @@ func (t BriefTable) WithoutAdvice() BriefTable {
 
 // withMarkedAdvice returns a copy whose advised rows have the AdvisedMark, and the entry that explains it. A stored table has no
 // such mark, since only the whole answer says whether its advice stands.
-func (t BriefTable) withMarkedAdvice() (marked BriefTable, legend []Sentence) {
+func (t BriefTable) withMarkedAdvice(r Ruling) (marked BriefTable, legend []Sentence) {
 	t.Rows = slices.Clone(t.Rows)
 	for i, row := range t.Rows {
 		t.Rows[i].Runs = nil // a screen has only figures
@@ -193,6 +193,9 @@ func (t BriefTable) withMarkedAdvice() (marked BriefTable, legend []Sentence) {
 			t.Rows[i].isMarked = true
 			legend = Plain("* recommended.")
 		}
+	}
+	if legend != nil && r.BuyAfter == AfterRemedy {
+		legend = Plain("* recommended only if you skip the headline's first step, or if that step does not help.")
 	}
 	return t, legend
 }

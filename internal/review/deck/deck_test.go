@@ -143,21 +143,20 @@ func TestThePeriodQuotesTheShareOfTheLookBack(t *testing.T) {
 }
 
 func TestNoPurchaseIsDueBeforeItsHeadlineSays(t *testing.T) {
-	measuresFirst := notice.Findings{{Code: "rests-on-correction"}}
 	for name, c := range map[string]struct {
-		plan plan.Plan
-		want []string // when each step is due
+		buyAfter answer.Precondition
+		want     []string // when each step is due
 	}{
-		"a plain purchase":   {plan.Plan{}, []string{now, now, afterFourWeeks}},
-		"the changes may do": {plan.Plan{Findings: measuresFirst}, []string{now, afterFourWeeks, ifStillMissed}},
-		"a remedy first":     {plan.Plan{BeforeBuying: "Lift the limit."}, []string{now, afterFourWeeks, ifStillMissed}},
-		"no target":          {plan.Plan{DefaultTarget: true, Purchase: &plan.Option{}}, []string{now, now, forDefaultTarget, afterFourWeeks}},
+		"a plain purchase":   {"", []string{now, now, afterFourWeeks}},
+		"the changes may do": {answer.AfterChanges, []string{now, afterFourWeeks, ifStillMissed}},
+		"a remedy first":     {answer.AfterRemedy, []string{now, afterFourWeeks, ifStillMissed}},
+		"no target":          {answer.AfterTarget, []string{now, now, forDefaultTarget, afterFourWeeks}},
 	} {
 		r := resultWithRows("plan", 2)
-		r.Plan = &c.plan
-		r.Plan.Kind, r.Plan.Changes = answer.ChangeAndBuy, []advise.Advice{{Name: "packing", Text: "Pack pods."}}
+		r.Plan = &plan.Plan{Kind: answer.ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Text: "Pack pods."}}}
+		r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.ChangeAndBuy, Changes: []string{"packing"}, NodesToBuy: new(4), BuyAfter: c.buyAfter}
 
-		steps := Review{r}.stepsFor(answer.Ruling{Kind: answer.ChangeAndBuy, NodesToBuy: new(4)})
+		steps := Review{r}.stepsFor(r.Answer.Brief.Ruling)
 		if got := lists.Map(steps, func(s step) string { return s.when }); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the steps are due %q, want %q", name, got, c.want)
 		}
@@ -273,7 +272,8 @@ func TestTheFirstSlideHasEveryConditionAndTheAppendixAllFurtherFigures(t *testin
 
 func TestChangesPrecedeAPurchaseThatTheRecommendedRowDoesWithout(t *testing.T) {
 	r := resultWithRows("sweep", 2, "borrowing")
-	steps := Review{r}.stepsFor(answer.Ruling{Kind: answer.Buy, Policy: "gang", NodesToBuy: new(4)})
+	r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.Buy, Policy: "gang", NodesToBuy: new(4), BuyAfter: answer.AfterChanges}
+	steps := Review{r}.stepsFor(r.Answer.Brief.Ruling)
 	if got, want := lists.Map(steps, func(s step) string { return s.when }), []string{now, afterFourWeeks, ifWaitsStay}; !slices.Equal(got, want) {
 		t.Errorf("the steps are due %q, want %q", got, want)
 	}
@@ -360,12 +360,13 @@ func TestNamesStayTextInMarkdown(t *testing.T) {
 		{Title: name, Words: name, Table: &figure.Table{Header: []string{"team"}, Rows: [][]string{{name}}}},
 		{Kind: TrustSlide, Title: "Trust", Tiles: []figure.Tile{{Label: name, Value: name}}, Chart: chartWithData(name, plots.OnTeams)},
 	}
-	document, pictures := Markdown(slides, "my (charts)")
+	pictures := Pictures(slides)
+	document := Markdown(slides, pictures, "my (charts)")
 
 	if got, want := strings.Count(document, `&lt;b>\|\*a\*\[b\](c) \@d \^e\^ \{\#f\} -\-g`), 6; got != want {
 		t.Errorf("the name is escaped %d times, want %d:\n%s", got, want, document)
 	}
-	if len(pictures) != 1 || !IsPictureName(pictures[0].Name) || !strings.Contains(document, "(my%20%28charts%29/"+pictures[0].Name) {
+	if len(pictures) != 1 || !IsPictureName(pictures[0].Name()) || !strings.Contains(document, "(my%20%28charts%29/"+pictures[0].Name()) {
 		t.Errorf("pictures = %v, want one to which this links:\n%s", pictures, document)
 	}
 }
@@ -462,7 +463,7 @@ func TestOnlyAPolicyThatNamesARowIsExplained(t *testing.T) {
 func TestNoTextStandsBesideAWideTableInMarkdown(t *testing.T) {
 	for columns, isWide := range map[int]bool{3: false, 6: true} {
 		cells := slices.Repeat([]string{"cell"}, columns)
-		document, _ := Markdown([]*Slide{{Title: "Title", Words: "Words.", Foot: "Foot.", Table: &figure.Table{Header: cells, Rows: [][]string{cells}}}}, "")
+		document := Markdown([]*Slide{{Title: "Title", Words: "Words.", Foot: "Foot.", Table: &figure.Table{Header: cells, Rows: [][]string{cells}}}}, nil, "")
 		table := strings.Index(document, "|")
 		for _, words := range []string{"Words.", "Foot."} {
 			if at := strings.Index(document, words); at < 0 || (at > table) != isWide {

@@ -70,7 +70,7 @@ func (r Result) teamsThat(outcome answer.TeamOutcome) []answer.TeamChange {
 func (r Result) changeOfTeams() string {
 	advised := answer.AdvisedRow(r.Answer.Result().Rows, r.ruling())
 	switch {
-	case advised != nil && (r.triesChangesFirst() || r.teamsLackWhatIf()): // the row has more than the headline recommends now
+	case advised != nil && (r.advisedRowMayWait() || r.teamsLackWhatIf()): // the row has more than the headline recommends now
 		return `the option "` + advised.Name + `"`
 	case !r.Answer.Brief.Teams.IsOfWhatIf:
 		return "the recommended option"

@@ -187,9 +187,9 @@ func (r Result) optionsTitle() string {
 	case r.IsNewCluster && hasSaferSize(result.Ruling):
 		const format = "The simulated jobs need %s, and headroom brings that to %d."
 		return fmt.Sprintf(format, text.Count(*result.Ruling.Nodes, "node"), *result.Ruling.NodesWithHeadroom)
-	case advised == nil || m.of(*advised) == nil || r.schedule() != nil:
+	case advised == nil || m.of(*advised) == nil || r.schedule() != nil || r.hasEarlierStep():
 		return "The answer rests on these figures."
-	case r.triesChangesFirst() && changed != nil:
+	case r.advisedRowMayWait() && changed != nil:
 		const format = "Other settings alone give a %s of %s. With them, %s meet the target."
 		return fmt.Sprintf(format, m.title, m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget():

@@ -79,10 +79,10 @@ func (all Review) stepsFor(ruling answer.Ruling) []step {
 	case lead.lacksTarget():
 		choice := step{when: now, what: "Choose the wait that the teams should be able to count on."}
 		return slices.Concat(steps, []step{choice}, lead.purchases(ruling, forDefaultTarget), []step{newLog})
-	case lead.triesChangesFirst():
+	case lead.buyAfter() == answer.AfterChanges && len(ruling.Changes) > 0:
 		steps = slices.Concat(steps, []step{newLog}, lead.purchases(ruling, ifStillMissed), lead.saferPurchase(ruling))
-	case lead.changesBeforeBuying(ruling) != nil:
-		steps = slices.Concat(lead.changesBeforeBuying(ruling), []step{newLog}, lead.purchases(ruling, ifWaitsStay))
+	case lead.buyAfter() == answer.AfterChanges:
+		steps = slices.Concat(lead.changesBesideRuling(), []step{newLog}, lead.purchases(ruling, ifWaitsStay))
 	default:
 		steps = slices.Concat(steps, lead.purchases(ruling, now), lead.saferPurchase(ruling), []step{newLog})
 	}
@@ -98,7 +98,7 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 		return "Take the first step now, and measure again before you buy."
 	case r.lacksTarget():
 		return "Choose a target now, and then buy what it takes."
-	case r.triesChangesFirst(), r.changesBeforeBuying(ruling) != nil:
+	case r.buyAfter() == answer.AfterChanges:
 		return "Change the settings now, and measure again before you buy."
 	case ruling.Kind == answer.Own || ruling.Kind == answer.ChangeAndOwn:
 		return "Own some nodes, rent the rest, and measure again in four weeks."
@@ -147,13 +147,17 @@ func (r Result) changes(ruling answer.Ruling) (steps []step) {
 	return steps
 }
 
-// changesBeforeBuying has the changes of the recommended row, if that row does without the purchase of a sweep's ruling.
-func (r Result) changesBeforeBuying(ruling answer.Ruling) []step {
-	advised := answer.AdvisedRow(r.Answer.Result().Rows, ruling)
-	if r.Plan != nil || advised == nil || !r.buys(ruling) || len(ruling.Changes) > 0 {
-		return nil
+// changesBesideRuling has the changes of a sweep whose ruling is a purchase without them. The recommended row has those
+// changes, or else a further decision does.
+func (r Result) changesBesideRuling() []step {
+	result := r.Answer.Result()
+	if advised := answer.AdvisedRow(result.Rows, result.Ruling); advised != nil && len(advised.Changes) > 0 {
+		return r.changes(answer.ToDo(advised.Policy, advised.Changes, false))
 	}
-	return r.changes(answer.ToDo(advised.Policy, advised.Changes, false))
+	if further := lists.Find(result.Also, func(own *answer.Ruling) bool { return own.Kind == answer.MakeChanges }); further != nil {
+		return r.changes(*further)
+	}
+	return nil
 }
 
 // purchases has those for today's demand.
@@ -296,16 +300,17 @@ func (r Result) onPrice() string {
 	return "The costs are for 30 days, at " + price + " for a GPU-hour."
 }
 
-func (r Result) hasEarlierStep() bool { return r.Plan != nil && r.Plan.HasEarlierStep() }
+// buyAfter returns what the command's own decision puts before a purchase, even if a cause of waiting takes the headline.
+func (r Result) buyAfter() answer.Precondition { return r.Answer.Brief.Ruling.BuyAfter }
 
-// lacksTarget marks a purchase that nobody has asked for. It is false beside a schedule too.
-func (r Result) lacksTarget() bool {
-	return r.Plan != nil && r.Plan.LeadsWithSizes() && r.schedule() == nil
-}
+func (r Result) hasEarlierStep() bool { return r.buyAfter() == answer.AfterRemedy }
 
-// triesChangesFirst reports whether a plan advises its changes before any purchase. A plan with a schedule does not count,
-// because its headline has its own dates.
-func (r Result) triesChangesFirst() bool {
+// lacksTarget marks a purchase that nobody has asked for. It is false beside a schedule, whose headline has its own dates.
+func (r Result) lacksTarget() bool { return r.buyAfter() == answer.AfterTarget && r.schedule() == nil }
+
+// advisedRowMayWait reports whether a plan's recommended row has nodes that the changes alone may spare. That can hold
+// beside a missing target too, and buyAfter then names only the target.
+func (r Result) advisedRowMayWait() bool {
 	return r.Plan != nil && r.Plan.TriesChangesFirst() && r.schedule() == nil
 }
 

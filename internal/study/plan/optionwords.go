@@ -82,13 +82,14 @@ func (p *Plan) boughtModel() string {
 	return ""
 }
 
-// recommends reports whether the headline asks for a number of nodes, and for nothing before that.
+// recommends reports whether the decision has a number of nodes, all of today's kinds.
 func (p *Plan) recommends(nodes int) bool {
-	if p.After == nil || p.HasEarlierStep() || p.FirstStage != nil {
-		return false
-	}
-	leavesSizeOpen := p.ByOptions && p.Purchase == nil
-	return !leavesSizeOpen && nodes == p.After.Nodes
+	return p.namesSize() && !p.BuysOffer() && nodes == p.After.Nodes
+}
+
+// namesSize reports whether the decision of the headline has a number of nodes. It has none if it is about another scheduler.
+func (p *Plan) namesSize() bool {
+	return p.After != nil && p.Nodes.ToBuy != nil && !p.LeadsWithKubeScheduler()
 }
 
 const withoutCause = "without the cause"

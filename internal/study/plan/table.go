@@ -165,6 +165,16 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		addFewest(answer.NeededRow, p.AsIs, p.Nodes.AsIs)
 	}
 
+	// The decided cluster has a row even if it lies on no curve, as one with an offer's nodes does.
+	if p.namesSize() && !slices.ContainsFunc(sizes, func(s shownSize) bool { return s.isAdvised }) {
+		decided := shownSize{Point: *p.After, kind: answer.NeededRow, isAdvised: true, hasChanges: p.MakesChanges(), isApart: true}
+		decided.label = cmp.Or(p.differences(decided.hasChanges, decided.Nodes), p.BaseLabel()) + " (the plan)"
+		if p.Mix == nil { // the cost of a mix is its whole bill
+			decided.cost = p.Cost
+		}
+		sizes = append(sizes, decided)
+	}
+
 	if after := p.AfterRemedy; after != nil {
 		point := Point{Nodes: after.Nodes, Simulated: &after.Wait, Shares: size.Split{Useful: after.Busy}, Replays: 1}
 		point.Wait, point.Span = &after.Wait, after.span()

@@ -131,37 +131,44 @@ func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
 
 // sizeRows shows the targets at the values that matter, with the record beside today's.
 func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
-	q, replays := a.question, f.replaysOfRows(a.question)
-	return lists.Map(f.markedPoints(q), func(p markedPoint) answer.SizeRow {
-		row := answer.SizeRow{Value: p.Label() + replays.Mark(p.Shown().Replays)}
-		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
-		row.Labels = []string{f.labelOf(q, p)}
-		if p.hasHeadroom {
-			row.Kind = answer.HeadroomRow
-		}
-		row.Cost = p.MonthlyCost()
-		if f.Today != nil && f.Today.point != nil {
-			row.AddedCost = row.CostOver(answer.Row{Cost: f.Today.point.MonthlyCost()})
-		}
-		if q.buysNodes() {
-			row.Nodes = p.Nodes()
-		}
-		if target := q.Targets[0]; target.BoundsTime() {
-			row.ExpectedWait = answer.Range(p.Span(target.Metric)).Finite()
-			row.MeanDecides = p.spansReplays(target.Metric)
-		}
-
-		for _, metric := range q.targetMetrics() {
-			row.Figures = append(row.Figures, f.cellsOfTarget(q, p, metric)...)
-		}
-		verdict := a.metText(p.Point)
-		if p.OnlyFirstMisses() {
-			verdict = notAsLogged
-		}
-		last := []answer.SizeCell{answer.PlainCell("meets target", verdict), row.SetChance(f.chanceOf(p)), answer.CostCell(row.AddedCost, q.currency)}
-		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), last)
+	replays := f.replaysOfRows(a.question)
+	return lists.Map(f.markedPoints(a.question), func(p markedPoint) answer.SizeRow {
+		row := a.sizeRow(f, p)
+		row.Value += replays.Mark(row.Replays)
 		return row
 	})
+}
+
+func (a *Answer) sizeRow(f *PolicyResult, p markedPoint) answer.SizeRow {
+	q := a.question
+	row := answer.SizeRow{Value: p.Label()}
+	row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
+	row.Labels = []string{f.labelOf(q, p)}
+	if p.hasHeadroom {
+		row.Kind = answer.HeadroomRow
+	}
+	row.Cost = p.MonthlyCost()
+	if f.Today != nil && f.Today.point != nil {
+		row.AddedCost = row.CostOver(answer.Row{Cost: f.Today.point.MonthlyCost()})
+	}
+	if q.buysNodes() {
+		row.Nodes = p.Nodes()
+	}
+	if target := q.Targets[0]; target.BoundsTime() {
+		row.ExpectedWait = answer.Range(p.Span(target.Metric)).Finite()
+		row.MeanDecides = p.spansReplays(target.Metric)
+	}
+
+	for _, metric := range q.targetMetrics() {
+		row.Figures = append(row.Figures, f.cellsOfTarget(q, p, metric)...)
+	}
+	verdict := a.metText(p.Point)
+	if p.OnlyFirstMisses() {
+		verdict = notAsLogged
+	}
+	last := []answer.SizeCell{answer.PlainCell("meets target", verdict), row.SetChance(f.chanceOf(p)), answer.CostCell(row.AddedCost, q.currency)}
+	row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), last)
+	return row
 }
 
 func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) []answer.SizeCell {

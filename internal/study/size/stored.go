@@ -51,6 +51,7 @@ func (a *Answer) restore(r answer.Result) {
 	if len(a.Policies) > 1 || !isOfOwnNodes {
 		return
 	}
+	r.Rows = slices.DeleteFunc(r.Rows, func(row answer.Row) bool { return row.By != "" }) // the opening has the schedule
 	for i := range r.Rows {
 		row := &r.Rows[i]
 		row.Name = text.Count(row.Nodes, "node")
@@ -58,6 +59,19 @@ func (a *Answer) restore(r answer.Result) {
 		row.IsBase = row.Nodes == f.Today.Nodes && !raisesQuotas
 	}
 	a.Opening.Ruling, a.Opening.Figures = r.Ruling, r.Rows
+}
+
+// markTodayIfKept corrects the brief of a stored answer that keeps today's nodes, and marks a smaller size as the recommended one.
+func markTodayIfKept(b *answer.Brief) {
+	advised := answer.AdvisedRow(b.Rows, b.Ruling)
+	if b.Ruling.Kind != answer.Keep || b.Ruling.Nodes == nil || advised == nil || advised.Nodes == *b.Ruling.Nodes || len(b.Rows) != len(b.Table.Rows) {
+		return
+	}
+	b.Rows, b.Table = slices.Clone(b.Rows), b.Table.WithoutAdvice()
+	for i, row := range b.Rows {
+		b.Rows[i].Advised = row.Nodes == *b.Ruling.Nodes
+		b.Table.Rows[i].Advised = b.Rows[i].Advised
+	}
 }
 
 // Currency is that of the prices of a purchase, or "".

@@ -162,6 +162,9 @@ func (r briefing) addHeadline(b *answer.Brief) {
 	// 1. The first reply leads, with the warning on quotas that it advises.
 	first := replies[0]
 	b.State(first.Statement)
+	if r.buysAfterChanges(first) {
+		b.Ruling.BuyAfter = answer.AfterChanges
+	}
 	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
 	var also []answer.Statement
 	onQuotas := r.onQuotas

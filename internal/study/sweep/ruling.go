@@ -32,6 +32,31 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 	return answer.Ruling{}
 }
 
+// buysAfterChanges reports whether the first reply adds nodes, and the headline asks for the recommended changes before those.
+func (r *Review) buysAfterChanges(first reply) bool {
+	addsNodes := first.Ruling.NodesToBuy != nil && r.addsNodes(r.named)
+	return addsNodes && r.weighsChangesAgainst(first) && !r.sizeNeedsChanges() && r.lengthened() == nil
+}
+
+// decidedSetup returns the setup to recommend if the headline decides on a number of nodes, and otherwise nil.
+//
+// That is the named size. But if the purchase is to wait for the recommended changes, it is today's size with those changes,
+// because nobody should buy what a setting gives.
+func (r *Review) decidedSetup() *Setup {
+	replies := r.replies()
+	if len(replies) == 0 || replies[0].Ruling.Nodes == nil {
+		return nil
+	}
+	changed := r.changed(r.Chosen)
+	if changed == nil || r.sizeNeedsChanges() || r.lengthened() != nil {
+		return r.named
+	}
+	if hasNamedSize := changed.Cells[0].Nodes == r.named.Cells[0].Nodes; hasNamedSize || r.buysAfterChanges(replies[0]) {
+		return changed
+	}
+	return r.named
+}
+
 // purchaseOf returns the ruling to have the nodes of a setup.
 func (sp *Space) purchaseOf(s *Setup) answer.Ruling {
 	policy, changes := s.Label(), sp.changesOf(s)

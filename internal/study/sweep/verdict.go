@@ -59,6 +59,9 @@ func (r *Review) recommends(s *Setup) bool {
 	if advised := r.advisedSetup(); advised != nil { // any size stands under Also
 		return s == advised
 	}
+	if decided := r.decidedSetup(); decided != nil {
+		return s == decided
+	}
 	if slices.ContainsFunc(r.rankings, ranking.HasDifferentJobs) && !r.sizeLeads() { // no value of that axis wins, and so no cell
 		return false
 	}
