@@ -194,3 +194,23 @@ func TestAReleaseThatIsNotModelledIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyANamedVolcano116HasItsBalanceScore(t *testing.T) {
+	for name, c := range map[string]struct{ manifests, stated, want string }{
+		"its image":        {volcano + deployment("vc-scheduler:v1.16.0"), "", "1.16"},
+		"a stated release": {volcano, "1.16.1", "1.16"},
+		"an older image":   {volcano + deployment("vc-scheduler:v1.15.1"), "", ""},
+		"no release":       {volcano, "", ""},
+		"beside Kueue":     {kueue, "1.16.0", ""},
+	} {
+		site := siteWith(t, oneJob)
+		site.Releases = map[string]string{"volcano": c.stated}
+		change, err := compareTexts(t, site, c.manifests, c.manifests)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := change.After.Policies[0].Params["release"]; got != c.want {
+			t.Errorf("%s: release = %q, want %q", name, got, c.want)
+		}
+	}
+}

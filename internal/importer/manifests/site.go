@@ -87,6 +87,9 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		if installed, isAssumed := p.releaseIn(v.Set, kubeSchedulerProgram); !isAssumed {
 			v.Settings.UseKubernetes(installed.String())
 		}
+		if installed, isAssumed := p.releaseIn(v.Set, volcanoProgram); !isAssumed {
+			v.Settings.UseVolcano(installed.String())
+		}
 	}
 	if err := p.routeJobs(); err != nil {
 		return nil, err
