@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -91,5 +93,14 @@ func TestTheGateFailsPreemptionsThatEndJobs(t *testing.T) {
 		"workload: {trace: {file: ../log.csv}}\npolicies: [{name: per-pod, preemption: 'off'}]\n")
 	gangplan(t, exitOK, words("check corpus --by outcome --update")...)
 	replaceIn(t, "corpus/days.yaml", "'off'", "'on'")
-	gangplan(t, exitFailed, words("check corpus --by outcome")...)
+	out, _ := gangplan(t, exitFailed, words("check corpus --by outcome -o json")...)
+	lost := 0
+	for key, value := range jsonLeaves(t, out) {
+		if strings.HasSuffix(key, ".cause") && value == string(gate.Preempted) {
+			lost++
+		}
+	}
+	if lost != 10 {
+		t.Errorf("%d jobs are lost to preemptions, want 10", lost)
+	}
 }

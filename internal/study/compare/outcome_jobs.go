@@ -14,6 +14,8 @@ type Job struct {
 
 	started, finished bool
 	undone, neverFits bool // it can never finish, and is not merely cut off
+
+	endedByPreemption bool // a baseline does not store it, since only the cause of a newly lost job is told
 }
 
 func seconds(ns int64) float64 { return time.Duration(ns).Seconds() }
@@ -46,6 +48,7 @@ func jobOf(row sim.JobRow, final bool) Job {
 		return j
 	}
 	j.started, j.finished, j.neverFits = row.FirstStart >= 0, row.Finish >= 0, row.NeverFits
+	j.endedByPreemption = row.EndedByPreemption
 	j.wait, j.delay = seconds(row.Wait()), seconds(row.Finish-row.Eligible()-row.Work)
 	j.undone = final && !j.finished && row.State != sim.Cancelled && row.Work < workloads.MaxTime
 	return j
@@ -74,7 +77,7 @@ func JobsOfTransitions(transitions sim.Transitions, r *sim.Result, isOwn bool) [
 		known := jobOf(r.Outcome(i))
 		jobs[i].queue = known.queue
 		if isOwn {
-			jobs[i].undone, jobs[i].neverFits = known.undone, known.neverFits
+			jobs[i].undone, jobs[i].neverFits, jobs[i].endedByPreemption = known.undone, known.neverFits, known.endedByPreemption
 		}
 	}
 	return jobs

@@ -69,6 +69,9 @@ type fates struct {
 func fatesOf(before, after *Version) *fates {
 	f := &fates{before: before, after: after}
 	for seed := range after.Jobs {
+		// Each replay may preempt other victims, so that no single job fails in all of them. If every replay then leaves more jobs
+		// undone than any did before, the victims of the first replay stand for the lost jobs.
+		alwaysLosesMore := slices.Min(lists.Map(after.Jobs[seed], countUndone)) > slices.Max(lists.Map(before.Jobs[seed], countUndone))
 		for j := range after.Configs[seed].NumJobs() {
 			always := func(v *Version) (finished, undone bool) {
 				finished, undone = true, true
@@ -79,15 +82,23 @@ func fatesOf(before, after *Version) *fates {
 			}
 			didFinish, wasUndone := always(before)
 			finishes, isUndone := always(after)
+			isVictim := alwaysLosesMore && after.Jobs[seed][0][j].endedByPreemption
 			job := after.Configs[seed].Job(j)
 			didStart := slices.ContainsFunc(before.Jobs[seed], func(jobs []Job) bool { return jobs[j].started })
 			noLongerFits := didStart && after.Jobs[seed][0][j].neverFits && !after.Jobs[seed][0][j].started
 			f.ofJob = append(f.ofJob, fate{seed: seed, job: j, queue: f.queueOf(seed, j),
 				gpuHours: float64(job.TotalGPUs()) / topology.Milli * seconds(job.Duration) / 3600,
-				isLost:   didFinish && isUndone || noLongerFits, isGained: wasUndone && finishes, isStuck: wasUndone && isUndone, isCommon: didFinish && finishes})
+				isLost:   didFinish && (isUndone || isVictim) || noLongerFits, isGained: wasUndone && finishes, isStuck: wasUndone && isUndone, isCommon: didFinish && finishes})
 		}
 	}
 	return f
+}
+
+func countUndone(replay []Job) (n int) {
+	for i := range replay {
+		n += stats.OneIf(replay[i].undone)
+	}
+	return n
 }
 
 func (v *Version) queueOf(seed, job int) *quota.Queue {
@@ -242,6 +253,8 @@ func (f *fates) lost() (jobs []gate.LostJob) {
 			lost.Cause = gate.QueueStopped
 		case f.after.Jobs[m.seed][0][m.job].neverFits:
 			lost.Cause = gate.NeverFits
+		case f.after.Jobs[m.seed][0][m.job].endedByPreemption:
+			lost.Cause = gate.Preempted
 		}
 		jobs = append(jobs, lost)
 	}
