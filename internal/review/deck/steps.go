@@ -54,7 +54,10 @@ func (all Review) steps() *Slide {
 	steps := all.stepsFor(ruling)
 	s := &Slide{Kind: StepsSlide, Title: lead.stepsTitle(ruling), Foot: lead.subject()}
 	_, premises, _ := lead.divideHeadline(lead.Answer.ForSlides().Slide(plots.PremiseCodes...))
-	s.Words = plots.JoinSentences(append(premises, lead.onWhatIf(), lead.onRise())...)
+	s.Words = plots.JoinSentences(append(premises, lead.onRise())...)
+	if changes := lead.whatIf(); len(changes) > 0 { // a reader of the titles alone must not take these steps for today's cluster
+		s.Title = fmt.Sprintf("Given %s, %s%s", text.Few(changes, 2), strings.ToLower(s.Title[:1]), s.Title[1:])
+	}
 	s.Table = &figure.Table{Header: []string{"when", "what to do"}, Words: 3, IsAiry: true}
 	for _, own := range steps {
 		s.Table.Rows = append(s.Table.Rows, []string{own.when, own.what})
