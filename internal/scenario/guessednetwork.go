@@ -289,6 +289,11 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 	return slices.Concat(given, guess.overridesOf(varied))
 }
 
+// Vary is File.Vary with the guesses about the network that the overrides leave open or outdate. dir is the folder of the scenario.
+func Vary(today *file.File, overrides []file.Override, dir string) (*file.File, error) {
+	return today.Vary(WithGuessedUplinks(today, WithGuessedNetwork(today, overrides, dir), dir)...)
+}
+
 // clusterOf returns the cluster of a file with some growth, or nil if it is invalid.
 func clusterOf(f *file.File, growth clusters.Growth, dir string) *topology.Cluster {
 	files := &stage.Files{Encoding: f.Encoding, Open: func(name string) (string, io.ReadCloser, error) { return openFrom(dir, name) }}

@@ -114,7 +114,7 @@ func TestTheNameOfAParameterGetsItsPath(t *testing.T) {
 	write(t, "s.yaml", scenarioHead+oneNodeOfEight+"workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}\n")
 	for name, wantsPath := range map[string]bool{"mode": true, "modus": false} {
 		_, errOut := gangplan(t, exitUsage, "sweep", "s.yaml", "--vary", name+"=required,preferred", "--out", "cells")
-		if strings.Contains(errOut, "policies.gang-topology.mode") != wantsPath {
+		if strings.Contains(errOut, "policies[gang-topology].mode") != wantsPath {
 			t.Errorf("%s: %s", name, errOut)
 		}
 	}

@@ -13,7 +13,11 @@ import (
 // field that is invalid, to the decoder.
 func Document(root *yaml.Node) {
 	version, kind := decode.Child(root, "apiVersion"), decode.Child(root, "kind")
-	if version == nil || kind == nil || version.Value != alpha {
+	if version == nil || kind == nil {
+		return
+	}
+	defer markGeneratedRules(root) // it needs the facts, which v1alpha1 has only after its upgrade
+	if version.Value != alpha {
 		return
 	}
 	version.Value = Current

@@ -38,7 +38,7 @@ func TestARuleThatMovesJobsToAnotherModelIsNotTodays(t *testing.T) {
 		"{tenant: y}":        true, // it states what the log does not
 		"{gpuModel: hopper}": true, // it gives the log's model the name of the nodes
 	} {
-		in := loadTwoModels(t, rulesField, "[{set: {priority: 1}}, {when: "+when+", set: {gpuModels: [h100]}}]")
+		in := loadTwoModels(t, file.RulesPath, "[{set: {priority: 1}}, {when: "+when+", set: {gpuModels: [h100]}}]")
 
 		today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
 		if isToday := len(today) == 2; isToday != wantsToday || len(today) == 0 || len(changed) != 2 {
@@ -62,7 +62,7 @@ func TestAPurchaseIsNotTodays(t *testing.T) {
 }
 
 func TestARuleOnRunTimesIsNotTodays(t *testing.T) {
-	in := loadTwoModels(t, rulesField, "[{set: {priority: 1}}, {when: {tenant: x}, set: {maxDuration: 8h}}]")
+	in := loadTwoModels(t, file.RulesPath, "[{set: {priority: 1}}, {when: {tenant: x}, set: {maxDuration: 8h}}]")
 
 	today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
 	if len(today) != 1 || len(changed) != 2 || !changed[0].ChangesRunTimes() || len(in.WhatIfs()) != 1 {
@@ -82,7 +82,7 @@ workload: {jobs: [{id: a, gpus: 1, duration: 9h}], rules: [{set: {priority: 1}}%
 	} {
 		r := Request{Scenario: must(file.Parse("test", fmt.Appendf(nil, scenario, c.own))), Changes: &quickstart.Changes{}}
 		if c.set != "" {
-			r.Changes.Set("--set", rulesField, c.set)
+			r.Changes.Set("--set", file.RulesPath, c.set)
 		}
 		in := must(Load(r))
 
@@ -95,7 +95,7 @@ workload: {jobs: [{id: a, gpus: 1, duration: 9h}], rules: [{set: {priority: 1}}%
 }
 
 func TestAWhatIfDoesNotNameTheValueThatAnAxisReplaces(t *testing.T) {
-	in := loadTwoModels(t, rulesField, "[{when: {tenant: x}, set: {maxDuration: 8h}}, {when: {tenant: y}, set: {maxDuration: 4h}}]")
+	in := loadTwoModels(t, file.RulesPath, "[{when: {tenant: x}, set: {maxDuration: 8h}}, {when: {tenant: y}, set: {maxDuration: 4h}}]")
 	in.varied = []string{"workload.rules[1].set.maxDuration"}
 
 	if words := in.WhatIfs(); !strings.Contains(words[0], "8h") || strings.Contains(words[1], "4h") {

@@ -179,7 +179,7 @@ func (s *arrangement) panel(title string, m *sweep.Measure, setups []*sweep.Setu
 		p.Bars = &figure.Bars{Grouped: true, Categories: lists.Map(places, func(same []*sweep.Setup) string {
 			name := sweep.Describe(same[0], along)
 			saysToday := len(along) == 1 && strings.HasPrefix(name, "today's")
-			if s.MarksToday(same[0], s.x...) && !saysToday {
+			if s.CallsToday(same[0], s.x...) && !saysToday {
 				return name + answer.TodayMark
 			}
 			return name
@@ -254,7 +254,7 @@ func (s *arrangement) settingAxis() (a figure.Axis, today []figure.Upright) {
 	labels := map[float64]string{}
 	for _, same := range sweep.Groups(s.shown, x) {
 		labels[s.position(same[0])] = x.Label(same[0])
-		if s.MarksToday(same[0], x) {
+		if s.CallsToday(same[0], x) {
 			today = []figure.Upright{{X: s.position(same[0]), Text: "today"}}
 		}
 	}

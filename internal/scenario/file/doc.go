@@ -31,7 +31,8 @@
 //     what is wrong.
 //   - Writing: write.go encodes a File, and relocate.go rewrites its paths for another folder.
 //   - Overrides: override.go and override_apply.go apply them. shortnames.go and modelquota_path.go spell out their paths, and
-//     quotaholders.go says whose quota one sets.
+//     quotaholders.go says whose quota one sets. vary.go applies them as what-ifs, rules.go keeps the generated rules in
+//     a what-if, and words.go names one.
 //   - Packed parameters of policies: packed.go, packed_read.go, packed_write.go and packed_override.go.
 //   - What a scenario stands for: logged.go describes the cluster of its log, whatifs.go its what-ifs, guessed.go its
 //     guesses, and newcluster.go a cluster that does not exist yet.

@@ -66,26 +66,32 @@ func (f *File) WithoutGuessedFlows() (*File, error) {
 	return f.With(noFlows)
 }
 
-// statesNetwork reports whether an override, which f has already, replaces the network that a command has guessed.
+// statesNetwork reports whether a fact, which f has already, replaces the network that a command has guessed.
 //
 // The guessed flows go with the guessed profile and ratio, so a user who states one of those gets exactly the stated network.
-// The flow model cannot simulate hashed routes at all.
 func (f *File) statesNetwork(o Override) bool {
+	if o.Value.Origin == Generated || f.Fabric == nil || !strings.HasPrefix(o.Path.String(), "fabric.levels") {
+		return f.namesOtherNetwork(o)
+	}
+	for level := range f.Fabric.Levels {
+		if f.Guesses(decode.At("fabric", "levels", level, "oversubscription")) {
+			return false
+		}
+	}
+	return true
+}
+
+// namesOtherNetwork reports whether an override, which f has already, names a profile in place of the guessed one. It also reports
+// the flow model, which cannot simulate hashed routes at all.
+func (f *File) namesOtherNetwork(o Override) bool {
 	if o.Value.Origin == Generated || f.Fabric == nil {
 		return false
 	}
-	switch path := o.Path.String(); {
-	case path == ProfileField.String():
+	switch o.Path.String() {
+	case ProfileField.String():
 		return !f.Guesses(ProfileField)
-	case path == "fabric.contention":
+	case "fabric.contention":
 		return f.Fabric.Contention == "flow"
-	case strings.HasPrefix(path, "fabric.levels"):
-		for level := range f.Fabric.Levels {
-			if f.Guesses(decode.At("fabric", "levels", level, "oversubscription")) {
-				return false
-			}
-		}
-		return true
 	}
 	return false
 }

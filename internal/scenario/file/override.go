@@ -142,9 +142,14 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 	return &to
 }
 
-// With returns a copy of a parsed file with the overrides applied in order, `policy` last. Overrides that state the network
-// also remove the guessed flows. The error is a decode.Errors.
+// With returns a copy of a parsed file with the overrides applied in order, `policy` last. The overrides are facts, and Vary applies
+// what-ifs. Facts that state the network also remove the guessed flows. The error is a decode.Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
+	return f.with(overrides, (*File).statesNetwork)
+}
+
+// with removes the guessed flows if endsGuess holds for the changed file and one of the overrides.
+func (f *File) with(overrides []Override, endsGuess func(*File, Override) bool) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}, originalModels: f.OriginalGPUModels()}
 	whole := copier{onCopy: func(from, to *yaml.Node) {
 		if name, ok := f.foreign[from]; ok {
@@ -165,7 +170,7 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	if err := out.decodeWith(d); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(overrides, out.statesNetwork) {
+	if slices.ContainsFunc(overrides, func(o Override) bool { return endsGuess(out, o) }) {
 		stated, err := out.WithoutGuessedFlows()
 		if err != nil {
 			return nil, err
@@ -249,91 +254,4 @@ func eachScalar(path string, n *yaml.Node, visit func(path, value string)) {
 	case yaml.ScalarNode:
 		visit(path, n.Value)
 	}
-}
-
-// Vary is With for one point of a comparison. If the overrides change the network, durations remain
-// those of f's fabric and cluster, unless the scenario names another reference.
-func (f *File) Vary(overrides ...Override) (*File, error) {
-	out, err := f.With(overrides...)
-	if err != nil {
-		return nil, err
-	}
-	out, err = out.AsWhatIfOf(f, overrides)
-	if err != nil {
-		return nil, err
-	}
-	sets := func(field string) bool {
-		return slices.ContainsFunc(overrides, func(o Override) bool {
-			completesBase := field == "fabric" && o.Value.Origin == Generated // a guess for new racks is no other network
-			return strings.HasPrefix(o.Path.String()+".", field+".") && !completesBase
-		})
-	}
-	out.base, out.ownCluster = f.base, f.ownCluster // f may be such a point itself
-	if sets("fabric") || out.Fabric != nil && out.Cluster.nvlinkHosts() != f.Cluster.nvlinkHosts() {
-		// The first guess of a new cluster may be too small to be the reference of its jobs.
-		replacesGuess := f.IsNewCluster() && onlyResizes(overrides)
-		out.base, out.ownCluster = f, sets("cluster") && !replacesGuess
-	}
-	return out, nil
-}
-
-// onlyResizes reports whether some overrides change the cluster only to cut a size from a larger one.
-func onlyResizes(overrides []Override) bool {
-	var paths []string
-	for _, o := range overrides {
-		if path := o.Path.String(); o.Field() == "cluster" || path == "scale.cluster" {
-			paths = append(paths, path)
-		}
-	}
-	return slices.Equal(paths, []string{"cluster.synthetic.racks", "scale.cluster"}) || slices.Equal(paths, []string{"cluster.synthetic.hosts", "scale.cluster"})
-}
-
-func (c *Cluster) nvlinkHosts() int {
-	return max(1, Or(c.Synthetic, Synthetic{}).NVLinkHosts, c.NVLinkHosts)
-}
-
-// OriginalGPUModels returns the GPU models that the cluster named before an override changed them. It does not
-// read a file of nodes.
-func (f *File) OriginalGPUModels() (models []string) {
-	if f.originalModels != nil {
-		return f.originalModels
-	}
-	add := func(model string) {
-		if model != "" && !slices.Contains(models, model) {
-			models = append(models, model)
-		}
-	}
-	if f.Cluster.Synthetic != nil {
-		add(f.Cluster.Synthetic.GPUModel)
-	}
-	for i := range f.Cluster.Nodes {
-		add(f.Cluster.Nodes[i].GPUModel)
-	}
-	return models
-}
-
-// Base returns the scenario whose network f varies, or nil, and whether the cluster differs from it too.
-func (f *File) Base() (base *File, ownCluster bool) { return f.base, f.ownCluster }
-
-// Standalone returns a copy of f that names the reference which Vary has given it, so that its text needs no base.
-func (f *File) Standalone() *File {
-	out := *f
-	reference := Or(f.Reference, Reference{})
-	takesBaseFabric := f.Fabric != nil && f.base != nil && f.base.Fabric != nil && reference.Fabric == nil
-	if takesBaseFabric {
-		reference.Fabric = f.base.Fabric
-	}
-	if reference.Fabric == nil {
-		return &out
-	}
-	if f.ownCluster && reference.Cluster == nil {
-		reference.Cluster = &f.base.Cluster
-	}
-	out.Reference = &reference
-	return &out
-}
-
-// OfReference returns a File with only the reference fabric, whose errors point into that field of f.
-func (f *File) OfReference() *File {
-	return &File{Fabric: f.Reference.Fabric, name: f.name, foreign: f.foreign, root: f.Node(decode.At("reference"))}
 }

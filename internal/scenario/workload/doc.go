@@ -7,7 +7,7 @@
 //
 //   - Sources: sources.go has the list of jobs that each gives, and draws a synthetic mix. trace.go reads a log, and
 //     jobs.go expands the listed jobs. additions.go adds further sources to the first, dates.go reads their dates, limits.go bounds their size,
-//     and expected.go describes a workload without a log.
+//     accounts.go gives added jobs their Slurm accounts, and expected.go describes a workload without a log.
 //   - Caches: tracecache.go reads each file once, and shared.go lets the scenarios of a search share their jobs.
 //   - The fields of a listed job: arrivals.go, jobconditions.go, roles.go, checkpoints.go, filter.go, terms.go and
 //     topology.go read its submissions, dependencies, PodSets, checkpoints, node constraints, pod affinity and

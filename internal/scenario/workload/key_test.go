@@ -3,6 +3,8 @@ package workload
 import (
 	"reflect"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // keyOf encodes a Spec as JSON. A field that JSON leaves out would let scenarios with different jobs share them.
@@ -19,7 +21,8 @@ func TestTheKeySeesEveryFieldOfTheSpec(t *testing.T) {
 			visit(of.Elem())
 		case reflect.Struct:
 			for f := range of.Fields() {
-				if !f.IsExported() || f.Tag.Get("json") == "-" {
+				changesNoJob := of == reflect.TypeFor[file.Rule]() && f.Name == "Generated"
+				if !f.IsExported() || f.Tag.Get("json") == "-" && !changesNoJob {
 					t.Errorf("the key lacks %s.%s", of, f.Name)
 				}
 				visit(f.Type)

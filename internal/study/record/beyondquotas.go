@@ -105,7 +105,7 @@ func (t *TierBeyondQuotas) AddTo(f *file.File) (*file.File, error) {
 
 	rules := slices.Clone(f.Workload.Rules)
 	for _, when := range lists.Map(t.inTeams.Names, tierSelectors[t.inTeams.Column.Field]) {
-		rules = append(rules, file.Rule{When: when, Set: file.JobChanges{Queue: name}})
+		rules = append(rules, file.Rule{When: when, Set: file.JobChanges{Queue: name}, Generated: true})
 	}
 	return With(f, "queues", file.Block(queues), "workload.rules", file.Block(rules))
 }

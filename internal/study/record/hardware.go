@@ -106,7 +106,7 @@ func StateOwnNodes(e *study.Evaluator, given string) error {
 	rules := slices.Clone(e.Base.Workload.Rules)
 	for _, queue := range queues {
 		if model := modelOf(queue); model != "" {
-			rules = append(rules, file.Rule{When: g.selector(queue), Set: file.JobChanges{GPUModels: []string{model}}})
+			rules = append(rules, file.Rule{When: g.selector(queue), Set: file.JobChanges{GPUModels: []string{model}}, Generated: true})
 		}
 	}
 	divided, err := With(e.Base, "cluster", file.Block(file.Cluster{Levels: s.Config.Cluster.Levels, Nodes: nodes}), "workload.rules", file.Block(rules))

@@ -141,7 +141,7 @@ func (d *PoolNodes) AddTo(f *file.File) (*file.File, error) {
 	for _, class := range d.pools.classes {
 		if models := d.modelsOf(class); models != nil {
 			selector := file.JobSelector{Class: new(file.JobClass(class.Class))}
-			rules = append(rules, file.Rule{When: selector, Set: file.JobChanges{GPUModels: models}})
+			rules = append(rules, file.Rule{When: selector, Set: file.JobChanges{GPUModels: models}, Generated: true})
 		}
 	}
 	return With(f, "cluster.gpuModels", file.Block(hostlists), "workload.rules", file.Block(rules))

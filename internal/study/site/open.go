@@ -48,7 +48,7 @@ func (r *reading) leavesPreemptionOpen() bool {
 // leavesPackingOpen takes today's scheduler. kube-scheduler has its configuration in a file of its own, which most dumps and
 // manifests lack. That of any other scheduler says how it places pods.
 func (r *reading) leavesPackingOpen(today *scenario.PolicyChoice) bool {
-	isStated := r.Packing != nil || r.given.States("packing")
+	isStated := r.Packing != nil || r.input.StatesPacking() || r.given.States("packing")
 	if isStated || today.Placement() != "spreads" {
 		return false
 	}

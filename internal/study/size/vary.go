@@ -57,27 +57,23 @@ func ParseVary(specs []string, f *file.File) (*Vary, error) {
 }
 
 // spellOutUplinks gives the short name uplinks the path of its field. It returns an evaluator whose scenario has a fabric.
-// If a ratio is varied, that scenario has no guessed flows, since the varied ones have none.
 func (v *Vary) spellOutUplinks(e *study.Evaluator) (*study.Evaluator, error) {
-	if lists.Find(v.axes, func(a *axis) bool { return file.IsRatio(a.path) }) == nil {
+	named := lists.Find(v.axes, func(a *axis) bool { return a.path == file.UplinksPath })
+	if named == nil {
+		return e, nil
+	}
+	uplinks, err := scenario.UplinksOf(e.Base, e.Dir, false)
+	if err != nil {
+		return nil, err
+	}
+	named.path = uplinks.Field
+	if uplinks.Fabric == nil {
 		return e, nil
 	}
 
-	base := e.Base
-	if named := lists.Find(v.axes, func(a *axis) bool { return a.path == file.UplinksPath }); named != nil {
-		uplinks, err := scenario.UplinksOf(base, e.Dir, false)
-		if err == nil && uplinks.Fabric != nil {
-			base, err = base.With(uplinks.Fabric...)
-		}
-		if err != nil {
-			return nil, err
-		}
-		named.path = uplinks.Field
-	}
-
-	base, err := base.WithoutGuessedFlows()
-	if err != nil || base == e.Base {
-		return e, err
+	base, err := e.Base.With(uplinks.Fabric...)
+	if err != nil {
+		return nil, err
 	}
 	return e.On(base), nil
 }

@@ -205,14 +205,15 @@ func (a *Axis) InWordsOn(value, outageNodes string) string {
 	return ""
 }
 
-// hasOwnWords reports whether the axis is one of outages, failures, checkpoints or borrowing, whose values inWords tells apart.
+// hasOwnWords reports whether the axis is one of outages, failures, checkpoints, rules or borrowing, whose values inWords tells apart.
 func (d *Dimension) hasOwnWords() bool {
-	isOfWhatIf := slices.ContainsFunc(file.WhatIfFields, d.Sets) || d.Sets("events") || d.Unit == "s" && d.Role == DemandRole
+	isOfWhatIf := slices.ContainsFunc(file.WhatIfFields, d.Sets) || d.Sets("events") || d.Sets(file.RulesPath) || d.Unit == "s" && d.Role == DemandRole
 	isNamedByStudy := !strings.HasSuffix(strings.Join(d.Paths, " "), d.Name)
 	if !isOfWhatIf || isNamedByStudy {
 		return false
 	}
-	words := lists.Map(lists.Filter(d.Values, func(value string) bool { return value != "none" }), d.inWords)
+	isChange := func(value string) bool { return value != "none" && (value != "[]" || !d.Sets(file.RulesPath)) }
+	words := lists.Map(lists.Filter(d.Values, isChange), d.inWords)
 	return !slices.Contains(words, "") && len(lists.Distinct(words)) == len(words)
 }
 
@@ -286,19 +287,7 @@ func (g *pointGrid) dimensions() []*Dimension {
 		axes = lists.AppendNew(slices.Clone(axes), g.Axis(PolicyPath))
 	}
 
-	all := lists.Map(axes, func(axis int) *Dimension {
-		a := &g.Axes[axis]
-		d := &Dimension{Axis: a, Index: axis, Role: a.RoleOrDefault(), variesPacking: g.variesPacking()}
-		d.Title = d.title()
-		if slices.ContainsFunc(a.Values, matrix.IsStructured) {
-			d.shortLabels = matrix.ShortLabels(a.Values)
-		}
-		if d.Role == SizeRole {
-			g.countSizes(d)
-		}
-		d.today = g.todayOn(d)
-		return d
-	})
+	all := lists.Map(axes, g.dimensionOf)
 
 	place := func(d *Dimension) int {
 		if d.IsPolicy() {
@@ -308,6 +297,23 @@ func (g *pointGrid) dimensions() []*Dimension {
 	}
 	slices.SortFunc(all, func(a, b *Dimension) int { return cmp.Or(place(a)-place(b), cmp.Compare(a.Name, b.Name)) })
 	return all
+}
+
+func (g *pointGrid) dimensionOf(axis int) *Dimension {
+	a := &g.Axes[axis]
+	d := &Dimension{Axis: a, Index: axis, Role: a.RoleOrDefault(), variesPacking: g.variesPacking()}
+	d.Title = d.title()
+	switch {
+	case d.Sets(file.RulesPath) && d.hasOwnWords():
+		d.shortLabels = lists.Map(a.Values, func(value string) string { return cmp.Or(a.inWords(value), "none") })
+	case slices.ContainsFunc(a.Values, matrix.IsStructured):
+		d.shortLabels = matrix.ShortLabels(a.Values)
+	}
+	if d.Role == SizeRole {
+		g.countSizes(d)
+	}
+	d.today = g.todayOn(d)
+	return d
 }
 
 // title is the name of the axis, unless that would not say what varies.

@@ -188,8 +188,8 @@ func (sp *Space) MarksToday(s *Setup, on ...*Dimension) bool {
 	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && sp.scenario.Workload.Synthetic == nil && !sp.scenario.IsNewCluster()
 }
 
-// dropsGuessedFlows reports whether the cells state the ratio of a network that gangplan otherwise takes for 1:1 Ethernet. A stated
-// ratio replaces that guess, so no cell has the hashed routes that the other commands give today's cluster.
+// dropsGuessedFlows reports whether the cells vary the ratio of a network that gangplan otherwise takes for 1:1 Ethernet, and lack
+// its hashed routes. Release 0.18 stored such cells, and none of them is today's cluster.
 func (sp *Space) dropsGuessedFlows() bool {
 	ratio := sp.dimension(func(d *Dimension) bool { return d.isRatio() })
 	if ratio == nil || sp.scenario.Fabric == nil || sp.scenario.Fabric.Flows != nil || !sp.scenario.Guesses(file.ProfileField) {

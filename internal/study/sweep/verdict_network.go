@@ -9,7 +9,12 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
+
+// onGuessedRoutes is the condition of fewer uplinks. Collisions slow the jobs even at 1:1, and so can hide what fewer uplinks cost.
+const onGuessedRoutes = "This holds only if your network hashes its routes, as most Ethernet does, which gangplan has guessed. " +
+	"For InfiniBand, repeat the sweep with --set fabric.flows=0."
 
 // decideNetwork finds the slowest network that is enough, under the chosen policy and under its rival.
 func (r judging) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
@@ -30,6 +35,9 @@ func (r judging) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 	if other := r.lineOfRival(d); len(other) > 1 {
 		r.cited = append(r.cited, other...)
 		sentences = append(sentences, r.networkSentences(d, other, answer.Reservation)...)
+	}
+	if len(good) > 1 && d.isRatio() && r.scenario.Guesses(file.FlowsField) {
+		sentences = append(sentences, answer.Reservation.Of(onGuessedRoutes)...)
 	}
 	v.state(answer.Statement{Sentences: sentences})
 }

@@ -3,7 +3,6 @@ package runner
 import (
 	"cmp"
 	"context"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -77,7 +76,7 @@ func (p *Plan) todaysValues(today *scenario.Scenario) map[string]string {
 
 		var same []string
 		for k, point := range p.study.Axes[i].Points {
-			if p.keepsToday(today, a.RoleOrDefault(), point.Set) {
+			if s, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), point.Set); invalid == nil && today.IsToday(s) {
 				same = append(same, a.Values[k])
 			}
 		}
@@ -86,22 +85,6 @@ func (p *Plan) todaysValues(today *scenario.Scenario) map[string]string {
 		}
 	}
 	return values
-}
-
-// keepsToday reports whether the overrides of one value of an axis leave today's scenario as it is.
-func (p *Plan) keepsToday(today *scenario.Scenario, role sweep.Role, set []file.Override) bool {
-	base := p.evaluator.Today()
-	if role == sweep.NetworkRole { // see asInCell
-		with, invalid := base.With(set...)
-		return invalid == nil && reflect.DeepEqual(with.Fabric, base.Fabric)
-	}
-
-	s, _, invalid := p.evaluator.ResolveFrom(base, set)
-	if invalid != nil {
-		return false
-	}
-	keepsParameters := reflect.DeepEqual(lists.Map(s.Policies, s.SpelledOut), lists.Map(today.Policies, today.SpelledOut))
-	return keepsParameters && s.OwnHash() == today.OwnHash()
 }
 
 // sharedWhatIf returns Sweep.WhatIf. It is nil if a cell has today's cluster, or there is none.

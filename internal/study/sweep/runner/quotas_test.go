@@ -33,7 +33,7 @@ workload: {jobs: [{id: a, queue: a, gpus: 8, duration: 1h}]}}`))
 		if err != nil {
 			t.Fatal(err)
 		}
-		queues := s.Config.Queues
+		queues := s.Scenario.Config.Queues
 		got := [2]int64{queues[0].Nominal[topology.GPU] / topology.Milli, queues[1].Nominal[topology.GPU] / topology.Milli}
 		if got != want {
 			t.Errorf("%s: quotas = %v GPUs, want %v", axes, got, want)

@@ -32,11 +32,11 @@ func TestFurtherNodesJoinAnOnlyRack(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		cluster := s.Config.Cluster
+		cluster := s.Scenario.Config.Cluster
 		rack := cluster.HostLevel() - 1
 		racks := int(cluster.LevelStart[rack+1] - cluster.LevelStart[rack])
-		if s.Nodes() != 6 || racks != c.wantRacks {
-			t.Errorf("%s: %d nodes in %d racks, want 6 in %d", c.name, s.Nodes(), racks, c.wantRacks)
+		if s.Scenario.Nodes() != 6 || racks != c.wantRacks {
+			t.Errorf("%s: %d nodes in %d racks, want 6 in %d", c.name, s.Scenario.Nodes(), racks, c.wantRacks)
 		}
 	}
 }
@@ -58,7 +58,7 @@ queues: [{name: a, quota: {gpu: 24}}, {name: b, quota: {gpu: 8}}]
 				if err != nil {
 					t.Fatal(err)
 				}
-				if total, _ := scenario.TotalGPUQuota(s.Config); total != 48*topology.Milli {
+				if total, _ := scenario.TotalGPUQuota(s.Scenario.Config); total != 48*topology.Milli {
 					t.Errorf("%s, %q, %s: the quotas have %d milli-GPUs, want the cluster's 48 GPUs", guess, scale, axis, total)
 				}
 			}

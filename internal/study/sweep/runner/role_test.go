@@ -60,7 +60,7 @@ func TestEachSpellingOfASizeHasTheSameQuotasAndJobs(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return s
+		return s.Scenario
 	}
 
 	want := traitsOf(resolve("nodes=4"))

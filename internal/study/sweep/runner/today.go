@@ -4,16 +4,13 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -73,47 +70,18 @@ func (p *Plan) findToday() *sweep.Today {
 	today := &sweep.Today{GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli, Nodes: s.Nodes()}
 	today.GPUsByModel = sweep.GPUsByModelName(metrics.GPUsByModel(s.Config.Cluster))
 	today.Policy, today.Source = s.Today().Policy, s.Today().Source
-	s = p.asInCell(s)
-	asWritten := func(c scenario.PolicyChoice) map[string]string { return c.Declaration.Complete(c.Params) }
-	today.At = p.positionOf(func(t *task) bool {
-		return t.variant.ownHash == s.OwnHash() && t.keepsParameters(s.Policies, s.SpelledOut)
-	})
+
+	// Where the sweep runs today's scheduler, only its cells count. An axis of its parameters leaves all other policies as they are.
+	runsTodaysPolicy := slices.ContainsFunc(p.tasks, func(t *task) bool { return t.policy().Label == today.Policy })
+	isToday := func(t *task) bool {
+		label := t.policy().Label
+		return (label == today.Policy || !runsTodaysPolicy) && s.IsTodayIn(t.variant.outline, label)
+	}
+	today.At = p.positionOf(isToday)
 	if today.At == nil { // an axis may have both a default and the value that it stands for
-		today.At = p.positionOf(func(t *task) bool {
-			return t.variant.manifest.Scenario.Hash == "sha256:"+s.Hash() && t.keepsParameters(s.Policies, asWritten)
-		})
+		today.At = p.positionOf(func(t *task) bool { return isToday(t) && t.isWrittenAs(s) })
 	}
 	return today
-}
-
-// asInCell returns today's scenario as a cell would have it. An axis within the fabric gives each cell a reference network,
-// and so another hash, even the cell with today's value. So does a factor of 1 for a tenant.
-func (p *Plan) asInCell(today *scenario.Scenario) *scenario.Scenario {
-	base := p.evaluator.Today()
-	var same []file.Override
-	for i, axis := range p.study.Axes {
-		isOfTenant := sweep.TenantDemandPath.MatchString(strings.Join(axis.Paths, " ")) && record.ChangedLog(base) == nil
-		for _, point := range axis.Points {
-			if isOfTenant && point.Number == 1 {
-				same = append(same, point.Set...)
-			}
-			if p.Axes[i].RoleOrDefault() != sweep.NetworkRole {
-				continue
-			}
-			if with, invalid := base.With(point.Set...); invalid == nil && reflect.DeepEqual(with.Fabric, base.Fabric) {
-				same = append(same, point.Set...)
-			}
-		}
-	}
-	if same == nil {
-		return today
-	}
-
-	s, _, invalid := p.evaluator.ResolveFrom(base, same)
-	if invalid != nil {
-		return today
-	}
-	return s
 }
 
 // matchLog compares the log with the cells that are the scenario as written. The others are meant to differ from it. A sweep in
@@ -317,11 +285,15 @@ func (p *Plan) positionOf(matches func(*task) bool) (found []int) {
 	return found
 }
 
-// keepsParameters reports whether the task's policy equals the one with its label among those of a scenario, if any.
-func (t *task) keepsParameters(own []scenario.PolicyChoice, parameters func(scenario.PolicyChoice) map[string]string) bool {
-	c := t.variant.policies[t.choice]
-	at := slices.IndexFunc(own, func(o scenario.PolicyChoice) bool { return o.Label == c.Label })
-	return at < 0 || maps.Equal(parameters(own[at]), parameters(c))
+func (t *task) policy() scenario.PolicyChoice { return t.variant.policies[t.choice] }
+
+// isWrittenAs reports whether the task spells out no default that a scenario leaves open.
+func (t *task) isWrittenAs(s *scenario.Scenario) bool {
+	own, c := new(*s), t.policy()
+	if t.variant.manifest.Scenario.Hash != "sha256:"+s.Hash() || own.Select([]string{c.Label}) != nil {
+		return false
+	}
+	return maps.Equal(c.Declaration.Complete(c.Params), c.Declaration.Complete(own.Policies[0].Params))
 }
 
 func (p *Plan) isToday(c plannedCell) bool { return p.today.IsAt(c.at) }

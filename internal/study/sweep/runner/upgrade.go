@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -162,7 +163,7 @@ type spellings struct {
 
 // spellingsOf allows for another guess of the network, both in the base of the sweep and in the variant itself.
 func spellingsOf(today *study.Evaluator, v *variant) (s spellings) {
-	bases := []*file.File{today.Base}
+	bases := slices.Concat([]*file.File{today.Base}, basesOfEighteenth(today.Base, v.set))
 	for _, network := range scenario.FormerNetworks(today.Base) {
 		if former, invalid := today.Base.With(network...); invalid == nil {
 			bases = append(bases, former)
@@ -192,6 +193,22 @@ func spellingsOf(today *study.Evaluator, v *variant) (s spellings) {
 		}
 	}
 	return s
+}
+
+// basesOfEighteenth returns the bases from which release 0.18 and earlier ones made the cell of some overrides, if those differ from
+// today's base. An axis of ratios removed the guessed flows, and an axis of rules replaced the generated rules too.
+func basesOfEighteenth(base *file.File, set []file.Override) []*file.File {
+	former, invalid := base, error(nil)
+	if slices.ContainsFunc(set, func(o file.Override) bool { return file.IsRatio(o.Path.String()) }) {
+		former, invalid = former.WithoutGuessedFlows()
+	}
+	if invalid == nil && slices.ContainsFunc(set, func(o file.Override) bool { return o.Path.String() == file.RulesPath }) {
+		former, invalid = record.With(former, file.RulesPath, file.BlockOrNull(file.Unmarked(base.Workload.Rules)))
+	}
+	if invalid != nil || former == base {
+		return nil
+	}
+	return []*file.File{former}
 }
 
 func (c *storedCell) lacksResize(s spellings) bool {

@@ -16,20 +16,7 @@ import (
 
 // spellOutUplinks gives the axis with the short name uplinks the path of its field. A scenario without a fabric gets the
 // assumed one, so that all cells refer their run times to the same network.
-//
-// A stated ratio replaces the guessed flows. So the scenario loses them too, and differs from the cells only in its ratio.
-func spellOutUplinks(s *matrix.Study) (err error) {
-	if err := spellOutShortName(s); err != nil {
-		return err
-	}
-	variesRatio := func(a matrix.Axis) bool { return slices.ContainsFunc(a.Paths, file.IsRatio) }
-	if slices.ContainsFunc(s.Axes, variesRatio) {
-		s.Base, err = s.Base.WithoutGuessedFlows()
-	}
-	return err
-}
-
-func spellOutShortName(s *matrix.Study) error {
+func spellOutUplinks(s *matrix.Study) error {
 	axisWith := func(path string) int {
 		return slices.IndexFunc(s.Axes, func(a matrix.Axis) bool { return slices.Contains(a.Paths, path) })
 	}

@@ -33,7 +33,7 @@ type variant struct {
 	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
-	ownHash     string
+	outline     scenario.Outline
 	traits      traits
 	nodes       int
 	cost        float64
@@ -61,7 +61,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	}
 
 	// The cell still stands for today's scenario if that has such a timeout.
-	s.ownHash = r.OwnHash()
+	s.outline = r.Outline()
 	s.isHopeless = scenario.HasHopelessTimeout(r.Config)
 	if s.isHopeless {
 		s.set = append(slices.Clip(s.set), scenario.OneAttempt())

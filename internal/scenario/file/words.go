@@ -1,0 +1,95 @@
+package file
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// This file names a what-if, so that --set, --vary and an axis give it the same words.
+
+// Words returns a change as path=value or, if its value is a list or a mapping, as "the changed path". Outages, rules and the
+// numbers of several kinds of node are named.
+func (o Override) Words() string {
+	path, entries := o.Path.String(), o.Value.Node.Content
+	switch {
+	case path == "events":
+		return cmp.Or(OutagesInWords(o.Value.String()), "the changed events")
+	case path == RulesPath:
+		return cmp.Or(rulesInWords(o.Value.String()), Changed(path))
+	case path == "rented":
+		return "the rented pools"
+	case path == "scale.nodes" && len(entries) > 2:
+		var kinds []string
+		for pair := range slices.Chunk(entries, 2) {
+			kinds = append(kinds, InWords("scale.nodes"+Entry(pair[0].Value)+"="+pair[len(pair)-1].Value))
+		}
+		return text.OneLine(strings.Join(kinds, ", "))
+	case len(entries) > 0:
+		return Changed(path)
+	}
+	return text.OneLine(path + "=" + o.Value.String())
+}
+
+// rulesInWords writes the YAML of a list of rules for a sentence. It returns "" if the list is empty or invalid.
+func rulesInWords(rules string) string {
+	f, invalid := Parse("", fmt.Appendf(nil, "{apiVersion: %s, kind: Scenario, cluster: {}, workload: {rules: %s}}", APIVersion, rules))
+	if invalid != nil {
+		return ""
+	}
+	isVaried := func(string) bool { return false }
+	return text.List(lists.Map(OwnRules(f.Workload.Rules), func(r Rule) string { return r.InWords(isVaried) }))
+}
+
+// InWords names the what-if of a rule, as "the a100 jobs moved to h100". It leaves out the value of a field of Set that an axis varies.
+func (r Rule) InWords(isVaried func(field string) bool) string {
+	var changes []string
+	add := func(applies bool, change string) {
+		if applies {
+			changes = append(changes, change)
+		}
+	}
+
+	set := &r.Set
+	if isVaried("durationFactor") {
+		add(set.DurationFactor != 0, "at other run times")
+	} else {
+		add(set.DurationFactor != 0, fmt.Sprintf("at %g times their run time", set.DurationFactor))
+	}
+	if isVaried("maxDuration") {
+		add(set.MaxDuration != 0, "ended at a limit")
+	} else {
+		add(set.MaxDuration != 0, "ended after "+set.MaxDuration.String())
+	}
+	add(set.GPUModels != nil, "moved to "+text.Alternatives(set.GPUModels))
+	add(set.Queue != "", "moved to the queue "+set.Queue)
+	add(set.Priority != nil, fmt.Sprintf("at priority %d", Or(set.Priority, 0)))
+	add(set.Checkpoint != nil, fmt.Sprintf("writing checkpoints every %s", Or(set.Checkpoint, Checkpoint{}).Interval))
+	add(set.RequestedTime != 0, "asking for "+set.RequestedTime.String())
+	add(set.Topology != nil, "with another topology request")
+	add(set.Model != nil, "training another model")
+	add(set.Speeds != nil, "at other speeds")
+	return text.OneLine(jobWords(r.When) + " " + text.List(changes))
+}
+
+func jobWords(when JobSelector) string {
+	model := cmp.Or(when.GPUModel, Or(when.Class, JobClass{}).GPUType)
+	owner := cmp.Or(when.Tenant, when.Queue, when.User, when.Account, when.Namespace, when.Partition)
+	switch when {
+	case JobSelector{}:
+		return "all jobs"
+	case JobSelector{GPUModel: model}:
+		return "the " + model + " jobs"
+	case JobSelector{Tenant: owner}, JobSelector{Queue: owner}, JobSelector{User: owner},
+		JobSelector{Account: owner}, JobSelector{Namespace: owner}, JobSelector{Partition: owner}:
+		return "the jobs of " + owner
+	}
+	if model != "" {
+		return "some " + model + " jobs"
+	}
+	return "some jobs"
+}
