@@ -140,6 +140,10 @@ func TestEveryWriterAgreesOnWhatPrecedesAPurchase(t *testing.T) {
 			t.Errorf("%s: decision = %+v after %q, want a purchase after %q", line, ruling, got.BeforeBuying, want)
 		}
 
+		if advised := advisedRowsOf(got.Answer); len(advised) != 1 || advised[0].Nodes != *ruling.Nodes {
+			t.Errorf("%s: the advised rows are %+v, want one with %d nodes", line, advised, *ruling.Nodes)
+		}
+
 		rows, _ := gangplan(t, exitOK, words(line+" --out "+out+" -o rows")...)
 		records, err := csv.NewReader(strings.NewReader(rows)).ReadAll()
 		if err != nil {

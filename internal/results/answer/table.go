@@ -194,8 +194,12 @@ func (t BriefTable) withMarkedAdvice(r Ruling) (marked BriefTable, legend []Sent
 			legend = Plain("* recommended.")
 		}
 	}
-	if legend != nil && r.BuyAfter == AfterRemedy {
+	switch {
+	case legend == nil:
+	case r.BuyAfter == AfterRemedy:
 		legend = Plain("* recommended only if you skip the headline's first step, or if that step does not help.")
+	case r.BuyAfter == AfterChanges && len(r.Changes) == 0: // the row has the purchase without the changes
+		legend = Plain("* recommended only if jobs still wait too long after the headline's changes.")
 	}
 	return t, legend
 }

@@ -40,8 +40,7 @@ func (r *Review) buysAfterChanges(first reply) bool {
 
 // decidedSetup returns the setup to recommend if the headline decides on a number of nodes, and otherwise nil.
 //
-// That is the named size. But if the purchase is to wait for the recommended changes, it is today's size with those changes,
-// because nobody should buy what a setting gives.
+// That is the named size. If the named size is today's, the setup also has the recommended changes.
 func (r *Review) decidedSetup() *Setup {
 	replies := r.replies()
 	if len(replies) == 0 || replies[0].Ruling.Nodes == nil {
@@ -51,7 +50,7 @@ func (r *Review) decidedSetup() *Setup {
 	if changed == nil || r.sizeNeedsChanges() || r.lengthened() != nil {
 		return r.named
 	}
-	if hasNamedSize := changed.Cells[0].Nodes == r.named.Cells[0].Nodes; hasNamedSize || r.buysAfterChanges(replies[0]) {
+	if changed.Cells[0].Nodes == r.named.Cells[0].Nodes {
 		return changed
 	}
 	return r.named
