@@ -116,7 +116,7 @@ func (r *reading) noteOverlap() {
 			WithRemedy(": ", "if they are distinct jobs, give --columns id=none"))
 	}
 	r.noteSimilar()
-	sharesClock := r.clocks != relative || r.repeats > 0 || !r.idsUnordered
+	sharesClock := r.clocks != relative || r.exportsOverlap || !r.idsUnordered
 	coincides := func(first, reached int64) bool { // the second case is a month that begins together with a week
 		return reached-first > r.latest/2 || first < reached/10
 	}

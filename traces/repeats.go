@@ -69,6 +69,9 @@ func (r *reading) markRepeats(group []storedRow) []storedRow {
 	// 3. Files with different columns are compared by the facts that every table has.
 	common := func(row *storedRow) facts { return facts{duration: row.duration, size: row.size} }
 	keepLargest(counting(rows), common, layoutOf)
+
+	// 4. A row that only another export keeps shows that those exports overlap.
+	r.exportsOverlap = r.exportsOverlap || len(groupBy(counting(rows), exportOf)) < len(groupBy(rows, exportOf))
 	return group
 }
 

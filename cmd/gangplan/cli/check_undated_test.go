@@ -36,7 +36,8 @@ func TestTheGateJudgesUndatedFilesOneByOne(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	write(t, "undated/march.csv", pairsOfJobs("llm", 0))
+	const lastOfMarch = "v,500000,60,1,vision\n" // an export may have a row twice
+	write(t, "undated/march.csv", pairsOfJobs("llm", 0)+lastOfMarch+lastOfMarch)
 	write(t, "undated/april.csv", pairsOfJobs("vision", 0))
 	write(t, "corpus/site.yaml", "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
 		"workload: {trace: {file: ../undated/march.csv, more: [../undated/april.csv]}}}")
@@ -63,6 +64,20 @@ func TestTheGateJudgesUndatedFilesOneByOne(t *testing.T) {
 		}
 	}
 	expectCommand(t, "run undated --nodes 2x8 --policy kueue --replays 1 -o json", exitOK, `"overlapping-files"`)
+}
+
+// Alone, neither team loses when llm may borrow. Together, the pairs of llm take the GPUs before the jobs of vision arrive.
+func TestTheGateAlsoJudgesTheUndatedFilesOfTeamsTogether(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "before.yaml", twoQueues(", borrowingLimit: 0"))
+	write(t, "after.yaml", twoQueues(""))
+	write(t, "llm.csv", pairsOfJobs("llm", 0))
+	write(t, "vision.csv", pairsOfJobs("vision", 60))
+
+	report := gateReport(t, "check --before before.yaml --after after.yaml --set replays=1 --nodes 2x8 --trace llm.csv --trace vision.csv")
+	if len(report.Scenarios) != 3 || report.Passed || report.Scenarios[2].Verdict != gate.IsWorse {
+		t.Errorf("passed = %v with the logs %+v, want each file and then a failure of both together", report.Passed, report.Scenarios)
+	}
 }
 
 func TestTheGateCannotJudgeWithoutTheQueueOfMostJobs(t *testing.T) {

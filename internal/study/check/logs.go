@@ -31,6 +31,8 @@ type Log struct {
 	Scenario   *file.File      // nil if flags give the log and its nodes
 	Part       *file.TraceFile // the only file of that log to replay; nil for all
 
+	OverlaysFiles bool // its undated files run side by side
+
 	// The caller sets these, which the function Review takes too, before Logs.Review.
 	Review        gate.Review
 	Before, After *scenario.Scenario
@@ -61,9 +63,17 @@ func ReadLogs(dir string, names []string) (*Logs, error) {
 	return logs, nil
 }
 
-// LogsOfFiles makes a corpus of the undated files of a log that flags give. dir is the name of that corpus.
-func LogsOfFiles(dir string, files []file.TraceFile) *Logs {
-	return &Logs{dir: dir, All: new(Log).Parts(files)}
+// LogOfFlags makes a corpus of the one log that flags give, so that its Parts can take its place. dir is the name of that corpus.
+func LogOfFlags(dir string) *Logs { return &Logs{dir: dir, All: []*Log{{}}} }
+
+// Overlaid returns a log in which the undated files of l run side by side.
+func (l *Log) Overlaid() *Log {
+	const name = "all files together"
+	overlaid := &Log{Name: name, File: cmp.Or(l.File, name), Scenario: l.Scenario, OverlaysFiles: true}
+	if l.Name != "" {
+		overlaid.Name = l.Name + " · " + name
+	}
+	return overlaid
 }
 
 // Parts returns a log for each of the files of l. Each has the name of its file, with the folder if another file has that name too.

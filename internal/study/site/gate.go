@@ -30,7 +30,7 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 		return nil, err
 	}
 
-	if log := r.input.Generated; log.LogCovers().OverlaysFiles {
+	if log := r.input.Generated; log.LogCovers().OverlaysFiles && !o.OverlaysFiles {
 		return nil, &OverlaidFiles{log.Parsed().Workload.Trace.Files()}
 	}
 
