@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"regexp"
 	"slices"
 
 	"gopkg.in/yaml.v3"
@@ -9,7 +10,8 @@ import (
 )
 
 // markGeneratedRules marks the rules that a release up to 0.18 wrote into the scenario of a log. Those releases had no mark, so the
-// shape has to tell: such a rule sets only the queue, or sets only the GPU models of a pool or of a queue that is named after a model.
+// shape has to tell: such a rule sets only a queue that gangplan would have chosen, or only the GPU models of a pool or of a queue
+// that is named after a model.
 //
 // It leaves a scenario alone if the user wrote it, or if one of its rules has the mark.
 func markGeneratedRules(root *yaml.Node) {
@@ -35,8 +37,32 @@ func markGeneratedRules(root *yaml.Node) {
 			continue
 		}
 		leadsToNodes := decode.Child(rule, "when", "class") != nil || hasOwnNodes && decode.Child(rule, "when", "gpuModel") == nil
-		if states(set, "queue") || states(set, "gpuModels") && leadsToNodes {
+		if leadsToOwnQueue(rule, root) || states(set, "gpuModels") && leadsToNodes {
 			put(rule, "generated", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "true", Line: rule.Line, Column: rule.Column})
 		}
 	}
+}
+
+var queueOfOthers = regexp.MustCompile(`^others(-too)*$`)
+
+// leadsToOwnQueue reports whether a rule sets a queue that gangplan makes: one with the name of the team that the rule selects, the
+// one that all teams without a quota share, or that of a tier which runs on idle GPUs.
+func leadsToOwnQueue(rule, scenario *yaml.Node) bool {
+	queue := decode.Child(rule, "set", "queue")
+	if queue == nil {
+		return false
+	}
+	when := decode.Members(mappingAt(rule, "when"))
+	if len(when) > 1 {
+		return false
+	}
+	if len(when) == 1 && when[0].Value.Value == queue.Value || queueOfOthers.MatchString(queue.Value) {
+		return true
+	}
+
+	queues := decode.Child(scenario, "queues")
+	return queues != nil && slices.ContainsFunc(queues.Content, func(q *yaml.Node) bool {
+		name, cohort := decode.Child(q, "name"), decode.Child(q, "cohort")
+		return name != nil && cohort != nil && name.Value == queue.Value && cohort.Value == "idle GPUs"
+	})
 }

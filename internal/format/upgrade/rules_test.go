@@ -18,6 +18,8 @@ func TestTheRulesThatAnEarlierReleaseGeneratedGetTheirMark(t *testing.T) {
 	for _, c := range []struct{ scenario, rule, wantMark string }{
 		{ofLog, toQueue, mark},
 		{ofLog, toPool, mark},
+		{ofLog, "{when: {queue: a}, set: {queue: others}%s}", mark},
+		{ofLog, "{when: {queue: a}, set: {queue: b}%s}", ""},
 		{ofLog, toModel, ""},
 		{ofLog, twoParts, ""},
 		{ofLog, "{set: {queue: b}%s}, {set: {queue: a}, generated: true}", ""},
