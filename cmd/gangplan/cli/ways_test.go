@@ -6,8 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/sweep/runner"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -67,8 +69,12 @@ func TestAWhatIfHasOneAnswerHoweverItIsAsked(t *testing.T) {
 func TestTodaysOwnValueIsNoWhatIf(t *testing.T) {
 	site := inFolderWithSample(t) + " --policy kueue --replays 1"
 	for _, value := range []string{"uplinks=1:1", "demand.llm=1"} {
-		if got := answerOf[wayResult](t, "run "+site+" --vary "+value).Answer; len(got.Rows) != 1 || got.Ruling.Kind == answer.Effect {
-			t.Errorf("--vary %s: %d rows and the decision %s, want one row and no effect", value, len(got.Rows), got.Ruling.Kind)
+		got := answerOf[struct {
+			Answer   answer.Result
+			Findings notice.List
+		}](t, "run "+site+" --vary "+value)
+		if rows := len(got.Answer.Rows); rows != 1 || !got.Findings.Has(runner.ChangesNothing) {
+			t.Errorf("--vary %s: %d rows and the findings %v, want one row and %s", value, rows, got.Findings, runner.ChangesNothing)
 		}
 	}
 }
@@ -103,7 +109,8 @@ func TestAnAddedJobBelongsToTheAccountOfItsTeam(t *testing.T) {
 		`"tenant":"llm"`:                    9,
 		`"tenant":"robots"`:                 0,
 		`"tenant":"llm","account":"vision"`: 0,
-		`"tenant":"llm","user":"eve"`:       0,
+		`"tenant":"llm","user":"eve"`:       9,
+		`"tenant":"llm","user":"bob"`:       0,
 	} {
 		for _, flag := range []string{"--set", "--vary"} {
 			job := fmt.Sprintf(`workload.jobs=[{"id":"big",%s,"submit":"1h","gpus":32,"duration":"1h"}]`, owner)
@@ -112,5 +119,13 @@ func TestAnAddedJobBelongsToTheAccountOfItsTeam(t *testing.T) {
 				t.Errorf("%s %s: the job waits %dh, want %dh", flag, owner, hours, wantHours)
 			}
 		}
+	}
+}
+
+func TestAWhatIfThatLosesJobsStatesNoShorterWait(t *testing.T) {
+	site := inFolderWithSample(t) + " --policy kueue --replays 1"
+	got := answerOf[wayResult](t, "run "+site+" --vary timeout=1s").Answer
+	if headline := strings.Join(got.Headline, " "); !strings.Contains(got.Headline[0], "never finish") || strings.Contains(headline, "falls") {
+		t.Errorf("headline = %q, want the lost jobs first, and no fall", headline)
 	}
 }

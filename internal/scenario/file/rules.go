@@ -50,7 +50,7 @@ func (f *File) withGeneratedRulesOf(today *File, overrides []Override) (*File, e
 	todays := lists.Map(Unmarked(today.Workload.Rules), func(r Rule) string { return Block(r) })
 	var before, after []Rule
 	for _, rule := range f.Workload.Rules {
-		movesJobs := rule.Set.Queue != "" || rule.Set.GPUModels != nil
+		movesJobs := (rule.Set.Queue != "" || rule.Set.GPUModels != nil) && !rule.ChangesRunTimes()
 		if movesJobs && !slices.Contains(todays, Block(rule)) {
 			after = append(after, rule)
 		} else {

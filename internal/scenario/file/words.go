@@ -73,7 +73,20 @@ func (r Rule) InWords(isVaried func(field string) bool) string {
 	add(set.Topology != nil, "with another topology request")
 	add(set.Model != nil, "training another model")
 	add(set.Speeds != nil, "at other speeds")
-	return text.OneLine(jobWords(r.When) + " " + text.List(changes))
+	return text.OneLine(jobWords(r.When) + " " + text.List(changes) + sizeWords(r.When))
+}
+
+// sizeWords tells apart the rules that select jobs by their size. It returns "" for any other.
+func sizeWords(when JobSelector) string {
+	switch {
+	case when.MinGPUs > 0 && when.MaxGPUs > 0:
+		return fmt.Sprintf(" (those of %d to %d GPUs)", when.MinGPUs, when.MaxGPUs)
+	case when.MinGPUs > 0:
+		return fmt.Sprintf(" (those of at least %s)", text.Count(int(when.MinGPUs), "GPU"))
+	case when.MaxGPUs > 0:
+		return fmt.Sprintf(" (those of at most %s)", text.Count(int(when.MaxGPUs), "GPU"))
+	}
+	return ""
 }
 
 func jobWords(when JobSelector) string {

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -79,6 +81,9 @@ func ResolveCell(e *study.Evaluator, axes []string, policies ...string) (*Cell, 
 	if variesPolicy && len(resolved.Policies) == 1 {
 		cell.replacePolicy(today)
 	}
+	if len(changes) > 0 && cell.Evaluator.WhatIf == nil {
+		cell.noteNoChange(today, changes)
+	}
 	return cell, nil
 }
 
@@ -104,4 +109,15 @@ func (c *Cell) replacePolicy(today *file.File) {
 	changes := file.Or(c.Evaluator.WhatIf, study.WhatIf{}).Changes
 	c.Evaluator.WhatIf = &study.WhatIf{Today: today, Changes: append(changes, ranking.SchedulerOf(label))}
 	c.ReplacesPolicy = true
+}
+
+// ChangesNothing is the code of the note that the values of --vary leave today's cluster as it is.
+const ChangesNothing notice.Code = "changes-nothing"
+
+// noteNoChange says why the answer compares nothing, unless the changes are needed to complete the scenario.
+func (c *Cell) noteNoChange(today *file.File, changes []string) {
+	if _, invalid := c.Evaluator.ResolveAsIs(today); invalid != nil {
+		return
+	}
+	c.Scenario.Warnings.Add(notice.Doubt(ChangesNothing, "These figures are today's, because the simulated cluster is the same with %s.", record.ChangesInWords(changes)))
 }
