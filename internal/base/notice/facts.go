@@ -30,6 +30,8 @@ const (
 	FactQuotas          FactCode = "inferred-quotas"
 	FactWaitedAt        FactCode = "waited-at-quotas" // these two take the place of FactQuotas if only some queues waited
 	FactOtherQuotas     FactCode = "completed-quotas"
+	FactLowered         FactCode = "lowered-quotas"
+	FactQuotaSum        FactCode = "quotas-exceed-cluster"
 	FactStrictOrder     FactCode = "inferred-strict-order"
 	FactBorrowing       FactCode = "inferred-borrowing"
 	FactPacking         FactCode = "inferred-packing"
@@ -50,11 +52,13 @@ const (
 	// FactAddedRacks is FactGuessed for the uplinks of racks that today's cluster lacks.
 	FactAddedRacks FactCode = "added-racks"
 
-	FactPeakQuotas        FactCode = "peak-quotas"        // a backtest has proposed the quotas
-	FactNeedsModels       FactCode = "needs-models"       // a purchase rests on the guessed training models
-	FactAssumedPreemptor  FactCode = "assumed-preemptor"  // a purchase has tiers and quotas, and nobody has named the scheduler
-	FactOverfilledQuotas  FactCode = "overfilled-quotas"  // its value has two mean waits, as in "37m to 5.0h"
-	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
+	FactPeakQuotas        FactCode = "peak-quotas"         // a backtest has proposed the quotas
+	FactNeedsModels       FactCode = "needs-models"        // a purchase rests on the guessed training models
+	FactAssumedPreemptor  FactCode = "assumed-preemptor"   // a purchase has tiers and quotas, and nobody has named the scheduler
+	FactOverfilledQuotas  FactCode = "overfilled-quotas"   // its value has two mean waits, as in "37m to 5.0h"
+	FactOverfilledCluster FactCode = "overfilled-cluster"  // likewise, for a site without quotas
+	FactSinceQuotaChange  FactCode = "since-quota-change"  // its field names a queue, and its value is when that got today's quota
+	FactRecentQuotaChange FactCode = "recent-quota-change" // likewise, with the time that the log has after that
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
 	FactStatedToday       FactCode = "stated-today"     // its value is that of a --set which asks no what-if
@@ -74,6 +78,7 @@ const (
 	FactUnplacedQuotas   FactCode = "unplaced-quotas"      // the namespaces with such an annotation, if their queues are unknown
 	FactNamespaceQueues  FactCode = "namespace-queues"     // the NamespaceQueues of Volcano that jobs name, or that limit GPUs
 	FactUnknownQuotas    FactCode = "unknown-quotas"       // the names in --quotas that no job has, beside a value for all others
+	FactMisdatedQuotas   FactCode = "misdated-quotas"      // how the log contradicts the dates in --quotas
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
@@ -109,6 +114,8 @@ var factNotes = map[FactCode]Note{
 	FactQuotas:       shown("the quotas are the peaks at which jobs waited, as with --quotas " + quotedValue),
 	FactWaitedAt:     shown("jobs waited at the peaks of these queues, which are their quotas here: " + value),
 	FactOtherQuotas:  shown("the other queues have their peaks and share the GPUs that are left, as with --quotas " + quotedValue),
+	FactLowered:      shown(value),
+	FactQuotaSum:     shown("the inferred quotas add up to " + value),
 	FactStrictOrder:  shown("the queues have StrictFIFO here, since the logged jobs started in order"),
 	FactBorrowing:    shown("the queues borrow here, since the log's jobs ran above their quotas"),
 	FactPacking:      shown("the scheduler packs pods here, since only that matches the recorded waits"),
@@ -135,6 +142,9 @@ var factNotes = map[FactCode]Note{
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill the quotas and raise the mean wait from "+value),
 	FactOverfilledCluster: Warning(OverfilledQuotas,
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill it and raise the mean wait from "+value),
+	FactSinceQuotaChange: Warning(WhatIfTerms, "the quota of "+field+" last changed on "+value+", so the what-if begins then, and the figures are those of the later jobs"),
+	FactRecentQuotaChange: Doubt("recent-quota-change", "the time is too short to judge another quota for "+field+": its quota last changed "+value).
+		WithRemedy(". ", "Use a log with a week or more after that change"),
 	FactPastEvents: Warning(WhatIfTerms, "today's figures include your events, as a part of the cluster's past").
 		WithRemedy(". ", "To try an outage as a what-if, give --set outage=DOMAIN@START+LENGTH"),
 	FactPastFailures: Warning(WhatIfTerms, "today's figures include your failures, as a part of the cluster's past").
@@ -160,6 +170,8 @@ var factNotes = map[FactCode]Note{
 		WithRemedy(". ", "Give the log alone, and state each limit with --quotas").Weighing(StopsAnswer),
 	FactUnknownQuotas: Warning("unknown-quotas", "--quotas names "+value+", but no job of the log has such a name").
 		WithRemedy(". ", "Check the spelling, because every name that --quotas lacks gets the value of *"),
+	FactMisdatedQuotas: Doubt("misdated-quotas", "your log contradicts the dates in --quotas: "+value).
+		WithRemedy(". ", "gangplan has used your dates, so check them"),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),
 	FactNotImported:   KindNotImported.Note(Stated, value),
 	FactGuessedInput:  KindGuessed.Note(Stated, value),

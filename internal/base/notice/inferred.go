@@ -3,6 +3,8 @@ package notice
 import (
 	"cmp"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // Inferred has the settings of a scenario that only its log shows. A zero field is not shown.
@@ -11,6 +13,8 @@ type Inferred struct {
 	Pools    string // likewise, from the hosts of the jobs
 	Quotas   string // the value of --quotas
 	WaitedAt string // the part of Quotas at which jobs waited, or "" if they waited at all of them
+	Lowered  string // a clause on the Quotas that seem to have fallen within the log
+	QuotaSum string // of today's Quotas, beside the GPUs of the cluster, if it exceeds those
 
 	Hosts       string // the kinds of node of --nodes hosts, whose fact comes with the nodes
 	UnusedHosts string // why the hosts of the jobs give no pools
@@ -26,8 +30,26 @@ type Inferred struct {
 	MayPack                         bool // the log shows neither packed nor spread pods
 }
 
-// EvidentQuotas returns the quotas at which jobs waited, as --quotas takes them.
-func (i Inferred) EvidentQuotas() string { return cmp.Or(i.WaitedAt, i.Quotas) }
+// EvidentQuotas returns today's quotas at which jobs waited, as --quotas takes them.
+func (i Inferred) EvidentQuotas() string {
+	if i.WaitedAt != "" || i.Lowered == "" {
+		return cmp.Or(i.WaitedAt, i.Quotas)
+	}
+
+	// An entry with a date follows the earlier quota of its team.
+	var today []string
+	for list, hasMore := i.Quotas, true; hasMore; {
+		var entry string
+		entry, list, hasMore = text.CutOutsideName(list, ",")
+		name, value, _ := text.CutOutsideName(entry, "=")
+		gpus, _, hasDate := strings.Cut(value, "@")
+		if hasDate && len(today) > 0 {
+			today = today[:len(today)-1]
+		}
+		today = append(today, name+"="+gpus)
+	}
+	return strings.Join(today, ",")
+}
 
 // Facts returns what a scenario stores.
 func (i Inferred) Facts() (facts Facts) {
@@ -52,6 +74,8 @@ func (i Inferred) Facts() (facts Facts) {
 		add(FactWaitedAt, i.WaitedAt)
 		add(FactOtherQuotas, i.Quotas)
 	}
+	add(FactLowered, i.Lowered)
+	add(FactQuotaSum, i.QuotaSum)
 	addIf(FactStrictOrder, i.StrictOrder)
 	addIf(FactBorrowing, i.Borrowing)
 	addIf(FactPacking, i.Packing)
@@ -73,6 +97,8 @@ func (fs Facts) Inferred() Inferred {
 		UnusedHosts: fs.valueOf(FactUnusedHosts),
 		Quotas:      cmp.Or(fs.valueOf(FactQuotas), fs.valueOf(FactOtherQuotas)),
 		WaitedAt:    fs.valueOf(FactWaitedAt),
+		Lowered:     fs.valueOf(FactLowered),
+		QuotaSum:    fs.valueOf(FactQuotaSum),
 		StrictOrder: fs.Has(FactStrictOrder),
 		Borrowing:   fs.Has(FactBorrowing),
 		Packing:     fs.Has(FactPacking),

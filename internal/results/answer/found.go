@@ -27,6 +27,8 @@ func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	add(shown.OwnNodes != "", "--nodes FILE", "the queues' names and peak use suggest these numbers of nodes: %s", text.List(entriesOf(shown.OwnNodes)))
 	add(len(quotas) == 1, "--quotas", "one team's GPU quota seems to be %s", text.List(quotas))
 	add(len(quotas) > 1, "--quotas", "the teams' GPU quotas seem to be %s", text.List(quotas))
+	add(shown.Lowered != "", "--quotas", "%s", shown.Lowered)
+	add(shown.QuotaSum != "", "--quotas", "all inferred quotas add up to %s", shown.QuotaSum)
 	add(shown.Victims != "", inferNothing, "the scheduler seems to preempt the jobs of %s", shown.Victims)
 	add(shown.BeyondQuotas != "", inferNothing, "the jobs of %s seem to run on idle GPUs, outside the teams' quotas", shown.BeyondQuotas)
 	add(shown.StrictOrder, inferNothing, "the queues seem to use StrictFIFO, since the logged jobs started in order")

@@ -165,5 +165,6 @@ func failureMetrics() (ms []Metric) {
 // mayBeInterrupted reports whether the scenario has anything that can interrupt a job.
 func mayBeInterrupted(r *sim.Result) bool {
 	interrupted := func(g *sim.GroupUsage) bool { return g.Interruptions.Lost != nil }
-	return r.Config.Failures != nil || len(r.Config.Calendar) > 0 || slices.ContainsFunc(r.Usage.Groups, interrupted)
+	changesNodes := func(e sim.CalendarEntry) bool { return e.Do != sim.DoSetQuota }
+	return r.Config.Failures != nil || slices.ContainsFunc(r.Config.Calendar, changesNodes) || slices.ContainsFunc(r.Usage.Groups, interrupted)
 }

@@ -1,7 +1,10 @@
 package metrics
 
 import (
+	"fmt"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
 )
 
 // A RecordedCause is one for which the jobs of a log waited although the cluster had GPUs for them.
@@ -37,9 +40,24 @@ type RecordedWaiting struct {
 // that all peaks leave.
 type Peaks struct {
 	Kind  string   `json:"kind"`  // "partition", "queue", "account" or "namespace"
-	Pairs []string `json:"pairs"` // as NAME=GPUS
+	Pairs []string `json:"pairs"` // as NAME=GPUS; a lowered quota as NAME=GPUS,NAME=GPUS@DATE
 
-	WaitedAt []string `json:"waited_at,omitempty"` // the Pairs at which jobs waited; nil if not measured
+	WaitedAt []string `json:"waited_at,omitempty"` // today's quotas at which jobs waited; nil if not measured
+
+	Lowered []LoweredQuota `json:"lowered,omitempty"`
+}
+
+// A LoweredQuota is one that seems to have fallen within a log.
+type LoweredQuota struct {
+	Name        string  `json:"name"`
+	EarlierGPUs float64 `json:"earlier_gpus"`
+	GPUs        float64 `json:"gpus"`
+	Day         string  `json:"day"` // a date, or as in "day 15"
+}
+
+// Clause words the quota as a guess.
+func (q LoweredQuota) Clause() string {
+	return fmt.Sprintf("the quota of %s seems to have fallen from %s GPUs to %s on %s", q.Name, text.Trimmed(q.EarlierGPUs, 3), text.Trimmed(q.GPUs, 3), q.Day)
 }
 
 // Flag returns them as the value of --quotas.

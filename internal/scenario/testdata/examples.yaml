@@ -512,3 +512,6 @@ fabric: gb200-nvl72
 workload:
   jobs: [{id: wide, gpus: 96, duration: 1h, model: llama-3-8b}]
   computeOn: gb200
+---
+queues: [{name: default, quota: {gpu: 16}, earlier: [{until: 14d, gpu: 32}]}]
+workload: {jobs: [{id: a, pods: 1, gpusPerPod: 8, duration: 1h}]}

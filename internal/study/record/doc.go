@@ -7,7 +7,8 @@
 //
 // Begin with record.go, and go on to match.go and estimate.go.
 //
-//   - What a site states: stated.go reads --recorded and --quotas, and today.go selects its scheduler. difference.go
+//   - What a site states: stated.go applies --recorded and --quotas, and today.go selects its scheduler. quotatable.go
+//     reads the quotas, quotanames.go has those of users and of all other teams, and quotadates.go their dates. difference.go
 //     says how a scenario differs from the logged cluster.
 //   - What the recorded starts show: use.go has the use of the GPUs, history.go the figures by week, and
 //     preemption.go the preempted attempts. audit.go asks why jobs waited, with the nodes of statednodes.go.
@@ -17,7 +18,7 @@
 //   - Corrected waits: means.go keeps both sides of an estimate on equal replays, and feedback.go finds the users who
 //     wait for their results. overstated.go gives changes no credit for a replay that waits too long.
 //   - Quotas: evidence.go collects what a log shows of one group's limit, from which quotas.go and peaks.go derive
-//     the quotas. modelquotas.go names those of single GPU models, otherquotas.go joins stated and inferred ones, and
+//     the quotas. lowered.go finds one that has fallen. modelquotas.go names those of single GPU models, otherquotas.go joins stated and inferred ones, and
 //     beyondquotas.go finds a tier that runs beyond them. sharedlimit.go offers one limit on all jobs, and
 //     statedlimit.go finds one that the site has stated.
 //   - Nodes: hosts.go reads them from a log, pools.go divides them into pools, and poolnodes.go puts those on a

@@ -1,0 +1,66 @@
+package site
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// judgeSinceLastChange serves a what-if on a quota that has changed within the log. That changes only today's quota, so the jobs
+// from before would dilute its effect. The site then gets the period since that change, in which the earlier jobs
+// still occupy the cluster. varied has the paths of any axes.
+func (s *Site) judgeSinceLastChange(varied []string) error {
+	today := s.Today()
+	asked := lists.Filter(today.Queues, func(q file.Queue) bool {
+		changed := lists.Find(s.Base.Queues, func(other *file.Queue) bool { return other.Name == q.Name })
+		isSet := changed != nil && !reflect.DeepEqual(changed.Quota, q.Quota)
+		return len(q.Earlier) > 0 && (isSet || slices.Contains(varied, file.PathOf("quota."+q.Name)))
+	})
+	if len(asked) == 0 || today.Workload.Trace == nil {
+		return nil
+	}
+	logged, _, invalid := record.AsLogged(s.On(today))
+	if invalid != nil { // the command completes or refuses it
+		return nil
+	}
+
+	// Of several such quotas, the one that changed last decides.
+	var name string
+	var change file.Moment
+	for _, q := range asked {
+		if until := q.Earlier[len(q.Earlier)-1].Until; name == "" || until.Since(logged.Start) > change.Since(logged.Start) {
+			name, change = q.Name, until
+		}
+	}
+	jobs := record.PeriodOf(logged)
+	from := change.Since(logged.Start)
+	if from <= jobs.First { // every job has today's quota
+		return nil
+	}
+
+	var pairs []string
+	var facts notice.Facts
+	if from <= jobs.Last {
+		pairs = []string{periodField + ".from", change.String()}
+		facts = notice.Facts{{Code: notice.FactSinceQuotaChange, Field: name, Value: change.String()}}
+	}
+	if span := max(0, jobs.Last-from); span < int64(shortestCycle) {
+		detail := fmt.Sprintf("on %s, and the log has only %s after that", change, tableprint.Rounded(float64(span)/1e9))
+		facts = facts.With(notice.Fact{Code: notice.FactRecentQuotaChange, Field: name, Value: detail})
+	}
+	return s.edit(func(f *file.File) (_ *file.File, err error) {
+		if pairs != nil {
+			f, err = record.WithoutMatch(f)
+		}
+		if err != nil {
+			return nil, err
+		}
+		return record.With(f, slices.Concat(pairs, []string{"facts", file.BlockOrNull(f.Facts.With(facts...))})...)
+	})
+}
