@@ -59,6 +59,7 @@ const (
 	FactOverfilledCluster FactCode = "overfilled-cluster"  // likewise, for a site without quotas
 	FactSinceQuotaChange  FactCode = "since-quota-change"  // its field names a queue, and its value is when that got today's quota
 	FactRecentQuotaChange FactCode = "recent-quota-change" // likewise, with the time that the log has after that
+	FactSharedRetries     FactCode = "shared-retries"      // the queues that have no cohort get one in which they cannot borrow
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
 	FactStatedToday       FactCode = "stated-today"     // its value is that of a --set which asks no what-if
@@ -145,6 +146,8 @@ var factNotes = map[FactCode]Note{
 	FactSinceQuotaChange: Warning(WhatIfTerms, "the quota of "+field+" last changed on "+value+", so the what-if begins then, and the figures are those of the later jobs"),
 	FactRecentQuotaChange: Doubt("recent-quota-change", "the time is too short to judge another quota for "+field+": its quota last changed "+value).
 		WithRemedy(". ", "Use a log with a week or more after that change"),
+	FactSharedRetries: Assumption("shared-retries", "the queues share a cohort in which they cannot borrow, so Kueue retries a job that found no nodes when any team's job ends").
+		WithRemedy("; ", "if your queues have no cohort, give their manifests or a dump"),
 	FactPastEvents: Warning(WhatIfTerms, "today's figures include your events, as a part of the cluster's past").
 		WithRemedy(". ", "To try an outage as a what-if, give --set outage=DOMAIN@START+LENGTH"),
 	FactPastFailures: Warning(WhatIfTerms, "today's figures include your failures, as a part of the cluster's past").
