@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Scores gangplan's what-ifs and purchases against a scheduler that shares no code with it.
 
-usage: whatifs.py BINARY [--seed N] [--sites N] [--keep DIR]     (Python 3.10 or later)
+usage: whatifs.py BINARY [--seed N] [--sites N] [--keep DIR] [--teams]     (Python 3.10 or later)
 
 Each site is drawn with some of: long gangs, two GPU models, a preemptible tier, team limits and checkpoints.
 It is simulated with a warm-up, and four weeks from the middle are exported, as `sacct --duplicates` or as a
@@ -11,6 +11,10 @@ changed site, in DRAWS draws. A wait ends at a job's first start.
 --keep DIR keeps each site's export, commands and answers. A later run with that DIR reuses the truths, and the
 answers of an unchanged binary, so a second binary is scored in about half the time.
 
+--teams asks other questions on other sites. It scores the table of teams after a move of quota, more demand of
+one team and fewer nodes, and the wait of a large job on three dates. Its sites have five teams, users who
+submit sweeps, and some of three traits that no export states: fair share, drained nodes and limits per user.
+
 Rules taken from upstream (Slurm 26.11, Kueue of August 2026):
   Slurm  Victims are tried by fewest nodes (preempt_p_get_prio), or with youngest_first by latest start. The
          list is reordered twice, and those on the chosen nodes go (_run_now in cons_tres). The attempt is
@@ -18,8 +22,9 @@ Rules taken from upstream (Slurm 26.11, Kueue of August 2026):
          seconds later, so it loses its place (batch_requeue_fini).
   Kueue  The most recently admitted go first, and needless ones are put back (CandidatesOrdering,
          fillBackWorkloads). A victim keeps its place (GetQueueOrderTimestamp).
-Simplified: no fair share, failures, holds or users who react; backfill looks ahead without a limit, and keeps
-one reservation for each node; Kueue finds nodes at admission, as with topology-aware scheduling.
+Simplified: no failures, holds or users who react; backfill looks ahead without a limit, and keeps one
+reservation for each node; Kueue finds nodes at admission, as with topology-aware scheduling. Fair share ranks
+the teams and then their users by their GPU time, as Slurm's fair tree does with equal shares.
 """
 
 from __future__ import annotations
@@ -38,7 +43,7 @@ import subprocess
 import tempfile
 import time
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
 from typing import Any, Callable, Iterator
 
@@ -51,6 +56,8 @@ SLACK_SHARE = 0.01  # or GPU-hours by this share of the capacity
 LONG = 3 * DAY  # all longer waits are the same answer
 SPARE = 0.1  # a purchase may exceed the need by this share of the site's nodes, and always by one node
 DRAWS = 3
+SLACK_DELAY = 15 * MINUTE  # a change of a team's mean wait may be off by this much
+LONG_DELAY = DAY  # all larger changes of it are the same answer
 
 BEGIN, END = 14 * DAY, 42 * DAY  # the export
 HORIZON = END + LONG
@@ -59,6 +66,14 @@ NODE_GPUS = 8
 TEAMS = ("llm", "vision", "speech")
 # The main features of the sites, in turn: (g)angs, (m)odels and a (t)ier.
 MIXES = ("gmt", "gmt", "gt", "mt", "gm", "t", "g", "m", "", "gmt", "gmt", "t")
+
+# The sites of --teams, in turn: (k)ueue, (g)angs, (q)uotas, (f)air share, (d)rained nodes and limits per (u)ser.
+TEAM_MIXES = ("q", "kgq", "gf", "qf", "kqd", "gd", "u", "gqfdu", "fdu", "kgd", "fd", "g")
+TEAM_SHARES = {"llm": 30, "vision": 32, "speech": 22, "search": 12, "robots": 4}  # of the small jobs
+USERS = 4  # in each team
+HALF_LIFE = 7 * DAY
+FAIR_WEIGHT, AGE_WEIGHT = 10000, 1000  # the age counts up to HALF_LIFE
+DATED = 0  # the ID of the large job
 
 
 # ---------------------------------------------------------------- sites
@@ -75,10 +90,16 @@ class Job:
     model: str  # "" takes any
     low: bool  # in the preemptible tier
     limit: int  # the requested time
+    user: str = ""
 
     @property
     def size(self) -> int:
         return self.nodes * self.gpus
+
+    @property
+    def is_large(self) -> bool:
+        """Such a job has a QOS without a limit per user."""
+        return self.nodes > 1
 
 
 @dataclass(frozen=True)
@@ -93,6 +114,11 @@ class Site:
     youngest: bool  # Slurm's PreemptParameters=youngest_first
     preempts: bool = True
     demand: float = 1.0
+    grows: str = ""  # the team whose demand grows; "" is all
+    fair: bool = False
+    drains: tuple[tuple[int, int, int], ...] = ()  # a node, and from when to when it takes no new job
+    user_limit: int = 0  # GPUs
+    dated: Job | None = None
 
     @property
     def nodes(self) -> int:
@@ -103,7 +129,8 @@ class Site:
 
     def features(self) -> list[str]:
         has = {"gangs": self.gangs, "models": len(self.pools) > 1, "tier": self.tier, "quotas": bool(self.quotas),
-               "resumes": self.resumes, "youngest": self.youngest}
+               "resumes": self.resumes, "youngest": self.youngest, "fair share": self.fair, "drains": bool(self.drains),
+               "user limit": bool(self.user_limit)}
         return [self.scheduler] + [name for name, present in has.items() if present]
 
     def resized(self, added: dict[str, int]) -> Site:
@@ -172,6 +199,41 @@ def draw_site(seed: int, index: int) -> tuple[Site, list[Attempt]]:
         load *= 1.05 if wait < 2 * HOUR else 0.93
 
 
+def give_to_users(rng: random.Random, jobs: tuple[Job, ...]) -> tuple[Job, ...]:
+    """Deals the jobs to five teams. About a quarter of them come in sweeps, which one user submits within minutes."""
+    dealt: list[Job] = []
+    rest = [j for j in jobs if not j.is_large]
+    rng.shuffle(rest)
+    dealt += (replace(j, team="llm", user=f"llm{rng.randrange(2)}") for j in jobs if j.is_large)
+    while rest:
+        team = rng.choices(list(TEAM_SHARES), list(TEAM_SHARES.values()))[0]
+        user = team + str(rng.choices(range(USERS), [1 / (1 + u) for u in range(USERS)])[0])
+        batch = [rest.pop() for _ in range(min(len(rest), rng.randint(5, 20) if rng.random() < 0.027 else 1))]
+        dealt += (replace(j, team=team, user=user, submit=batch[0].submit + 10 * i) for i, j in enumerate(batch))
+    return tuple(replace(j, id=1000 + i) for i, j in enumerate(sorted(dealt, key=lambda j: j.submit)))
+
+
+def draw_team_site(seed: int, index: int) -> tuple[Site, list[Attempt]]:
+    """As draw_site. Drains last one to seven days, and take about a twentieth of the nodes' time."""
+    rng = random.Random(f"teams/{seed}/{index}")
+    mix, pools = TEAM_MIXES[index % len(TEAM_MIXES)], {"a100": rng.randint(12, 20)}
+    drains = tuple((rng.randrange(pools["a100"] * 3 // 4), begin := rng.randrange(HORIZON), begin + rng.randint(DAY, 7 * DAY))
+                   for _ in range(round(0.05 * pools["a100"] * HORIZON / (4 * DAY)) if "d" in mix else 0))
+    user_limit = rng.choice((16, 24, 32)) if "u" in mix else 0
+    load = rng.uniform(0.55, 0.7)
+    while True:
+        jobs = give_to_users(rng, draw_jobs(rng, pools, mix, load))
+        use = {t: sum(j.size * j.work for j in jobs if j.team == t) / HORIZON for t in TEAM_SHARES}
+        quotas = {t: max(16, NODE_GPUS * math.ceil(2 * use[t] / NODE_GPUS)) for t in TEAM_SHARES if "q" in mix}
+        site = Site("kueue" if "k" in mix else "slurm", pools, jobs, "g" in mix, False, quotas, False, False,
+                    fair="f" in mix, drains=drains, user_limit=user_limit)
+        attempts = Scheduler(site, jobs).run()
+        wait = measure(attempts)["wait"]
+        if 2 * HOUR <= wait <= DAY:
+            return site, attempts
+        load *= 1.05 if wait < 2 * HOUR else 0.93
+
+
 def jobs_of_draw(site: Site, draw: int) -> tuple[Job, ...]:
     """Later draws move each submission by up to a minute. More demand adds copies on other days."""
     rng = random.Random(draw)
@@ -179,7 +241,7 @@ def jobs_of_draw(site: Site, draw: int) -> tuple[Job, ...]:
     if site.demand > 1:
         for begin, end in ((0, BEGIN), (BEGIN, END), (END, HORIZON)):
             for model in ("", *site.pools):
-                part = [j for j in site.jobs if begin <= j.submit < end and j.model == model]
+                part = [j for j in site.jobs if begin <= j.submit < end and j.model == model and site.grows in ("", j.team)]
                 rng.shuffle(part)
                 part.sort(key=lambda j: j.work < DAY or j.nodes == 1)  # gangs first, so that the small jobs even out
                 owed = 0.0
@@ -189,7 +251,7 @@ def jobs_of_draw(site: Site, draw: int) -> tuple[Job, ...]:
                         owed -= j.size * j.work
                         shift = rng.choice((1, 2, 3)) * 7 * DAY + rng.randint(-2 * HOUR, 2 * HOUR)
                         jobs.append(replace(j, id=j.id + 100000, submit=begin + (j.submit - begin + shift) % (end - begin)))
-    return tuple(jobs)
+    return (*jobs, site.dated) if site.dated else tuple(jobs)
 
 
 # ---------------------------------------------------------------- the scheduler
@@ -217,7 +279,11 @@ class Scheduler:
         self.free = [NODE_GPUS] * len(models)
         self.firm = [NODE_GPUS] * len(models)  # free, or held by a job that can be preempted
         self.running: list[list[Attempt]] = [[] for _ in models]
-        self.used: Counter[str] = Counter()
+        self.used: Counter[str] = Counter()  # the GPUs that count against the limit of a team or a user
+        self.held: Counter[str] = Counter()  # all GPUs of a team or a user
+        self.usage = {name: 0.0 for j in jobs for name in (j.team, j.user)}
+        self.users = sorted({(j.team, j.user) for j in jobs})
+        self.undrained, self.drain_times = self.usable, sorted(t for _, *times in site.drains for t in times)
         self.queue: list[Attempt] = []
         self.attempts = [Attempt(j, j.submit, j.submit, j.work, True) for j in jobs]
         self.events = [(a.eligible, i, a) for i, a in enumerate(self.attempts)]
@@ -226,14 +292,35 @@ class Scheduler:
 
     def run(self) -> list[Attempt]:
         while self.events and self.events[0][0] < HORIZON:
-            self.now, _, a = heapq.heappop(self.events)
-            if a.start is None:
-                bisect.insort(self.queue, a, key=lambda a: (a.job.low, a.submit, a.job.id))
-            elif a.end is None:
-                self.stop(a)
+            if self.drain_times and self.drain_times[0] <= self.events[0][0]:
+                self.advance(self.drain_times.pop(0))
+                drained = {n for n, begin, end in self.site.drains if begin <= self.now < end}
+                self.usable = {m: [n for n in nodes if n not in drained] for m, nodes in self.undrained.items()}
+            else:
+                when, _, a = heapq.heappop(self.events)
+                self.advance(when)
+                if a.start is None:
+                    bisect.insort(self.queue, a, key=lambda a: (a.job.low, a.submit, a.job.id))
+                elif a.end is None:
+                    self.stop(a)
+            if self.site.fair and len(self.queue) > 1:
+                self.sort_fairly()
             while self.start_one():
                 pass
+            if self.site.dated and self.attempts[-1].start is not None:  # nothing else is asked of this run
+                break
         return self.attempts
+
+    def advance(self, when: int) -> None:
+        if self.site.fair:
+            kept = 0.5 ** ((when - self.now) / HALF_LIFE)
+            self.usage = {name: kept * usage + (1 - kept) * self.held[name] for name, usage in self.usage.items()}
+        self.now = when
+
+    def sort_fairly(self) -> None:
+        order = sorted(self.users, key=lambda u: (self.usage[u[0]], self.usage[u[1]]))
+        rank = {user: FAIR_WEIGHT * i / len(order) for i, (_, user) in enumerate(order)}
+        self.queue.sort(key=lambda a: (rank[a.job.user] - AGE_WEIGHT * min(1, (self.now - a.submit) / HALF_LIFE), a.job.id))
 
     def at(self, when: int, a: Attempt) -> None:
         self.serial += 1
@@ -250,6 +337,8 @@ class Scheduler:
         for a in self.queue:
             j = a.job
             if quotas and not j.low and self.used[j.team] + j.size > quotas[j.team]:
+                continue
+            if self.site.user_limit and not j.is_large and self.used[j.user] + j.size > self.site.user_limit:
                 continue
             room, shape = self.free if j.low else self.firm, (j.model, j.nodes, j.gpus, j.low)
             if shape not in has_room:
@@ -318,6 +407,9 @@ class Scheduler:
             self.firm[n] -= 0 if self.evictable(a.job) else sign * a.job.gpus
             (self.running[n].append if sign > 0 else self.running[n].remove)(a)
         self.used[a.job.team] += 0 if a.job.low else sign * a.job.size
+        self.used[a.job.user] += 0 if a.job.is_large else sign * a.job.size
+        self.held[a.job.team] += sign * a.job.size
+        self.held[a.job.user] += sign * a.job.size
 
     def start(self, a: Attempt, hosts: list[int]) -> None:
         self.queue.remove(a)
@@ -358,6 +450,9 @@ def measure(attempts: list[Attempt]) -> dict[str, float]:
     for model in ("a100", "h100"):
         figures[f"wait/{model}"] = sum(w for j, w in waits if j.model == model)
         figures[f"top/{model}"] = sum(w for j, w in waits if j.model == model and not j.low)
+    for team in {j.team for j, _ in waits}:
+        figures[f"delay/{team}"] = statistics.fmean(w for j, w in waits if j.team == team)
+    figures["dated"] = sum(min(w, LONG) for j, w in waits if j.id == DATED)
     return figures
 
 
@@ -380,19 +475,22 @@ def state(a: Attempt) -> str:
 
 def sacct_rows(site: Site, attempts: list[Attempt]) -> Iterator[str]:
     hosts = site.hosts()
-    yield "JobID|Account|Partition|QOS|State|Submit|Eligible|Start|End|Elapsed|Timelimit|NNodes|ReqTRES|AllocTRES|NodeList"
+    has_users = bool(site.jobs[0].user)
+    yield "JobID|Account|Partition|QOS|State|Submit|Eligible|Start|End|Elapsed|Timelimit|NNodes|ReqTRES|AllocTRES|NodeList" + "|User" * has_users
     for a in attempts:
         j, ran = a.job, state(a) != "PENDING"
 
         def tres(model: str) -> str:
             typed = f"gres/gpu:{model}={j.size}," if model and len(site.pools) > 1 else ""
-            return f"{typed}gres/gpu={j.size},node={j.nodes}"
+            cpus = f"cpu={8 * j.size}," if has_users else ""
+            return f"{cpus}{typed}gres/gpu={j.size},node={j.nodes}"
 
         elapsed = min(a.end or END, END) - (a.start or 0) if ran else 0
-        yield "|".join((str(j.id), j.team, "scavenge" if j.low else "gpu", "normal", state(a), stamp(a.submit, ""),
+        qos = "large" if site.user_limit and j.is_large else "normal"
+        yield "|".join((str(j.id), j.team, "scavenge" if j.low else "gpu", qos, state(a), stamp(a.submit, ""),
                         stamp(a.eligible, "Unknown"), stamp(a.start, "Unknown"), stamp(a.end, "Unknown"), span(elapsed),
                         span(j.limit), str(j.nodes), tres(j.model), tres(hosts[a.hosts[0]][1]) if ran else "",
-                        ",".join(hosts[n][0] for n in sorted(a.hosts)) if ran else "None assigned"))
+                        ",".join(hosts[n][0] for n in sorted(a.hosts)) if ran else "None assigned", *[j.user] * has_users))
 
 
 def table_rows(site: Site, attempts: list[Attempt]) -> Iterator[str]:
@@ -431,7 +529,7 @@ class Truth:
         self.known: dict[str, dict[str, float]] = json.loads(path.read_text()) if path.exists() else {}
 
     def draw(self, site: Site, draw: int) -> dict[str, float]:
-        key = repr((site.pools, site.quotas, site.preempts, site.resumes, site.demand, draw))
+        key = repr((site.pools, site.quotas, site.preempts, site.resumes, site.demand, draw, *filter(None, (site.grows, site.dated))))
         if key not in self.known:
             self.known[key] = measure(Scheduler(site, jobs_of_draw(site, draw)).run())
             self.path.write_text(json.dumps(self.known))
@@ -521,6 +619,7 @@ class Score:
     baseline_is_true: bool
     noise: float | None  # the longest draw of the truth over the shortest
     detail: str
+    signs: dict[str, Any] = field(default_factory=dict)  # the figures, for --keep
 
     @property
     def verdict(self) -> str:
@@ -583,6 +682,67 @@ def score_site(site: Site, gangplan: Gangplan, truth: Truth) -> Iterator[Score]:
                     (true[-1] + slack) / (true[0] + slack), f"said {saved:.0f} GPU-hours saved, true {true[0]:.0f} to {true[-1]:.0f}")
 
 
+def score_teams(question: str, site: Site, changed: Site, answer: Answer, truth: Truth) -> Iterator[Score]:
+    """Scores each team's outcome, and the change of its job delay, which at these sites is its mean wait.
+
+    "gains" or "loses" is right if the median draw moves that way. "level" is wrong only if every draw moves the same way,
+    by more than FACTOR and SLACK_DELAY."""
+    rows = {row["team"]: row for row in answer.get("answer", "teams") or []}
+    for team in TEAM_SHARES:
+        pairs = [(truth.draw(site, d).get(f"delay/{team}"), truth.draw(changed, d).get(f"delay/{team}")) for d in range(DRAWS)]
+        if pairs[0][0] is None:
+            continue
+        true = sorted(max(-LONG_DELAY, min(LONG_DELAY, (b or 0) - (a or 0))) for a, b in pairs)
+        moves = (all((b or 0) > max((a or 0) * FACTOR, (a or 0) + SLACK_DELAY) for a, b in pairs)
+                 or all((a or 0) > max((b or 0) * FACTOR, (b or 0) + SLACK_DELAY) for a, b in pairs))
+        row = rows.get(team, {})
+        before, after = (row.get(side, {}).get("job_delay_seconds") for side in ("today", "after"))
+        is_silent = before is None or after is None
+        said = 0 if is_silent else max(-LONG_DELAY, min(LONG_DELAY, after - before))
+        outcome = "chance" if row.get("may_be_chance") else row.get("outcome", "none")
+
+        def is_near(change: float) -> bool:
+            return near(change, true, SLACK_DELAY) or near(-change, [-t for t in reversed(true)], SLACK_DELAY)
+
+        median, doubts = statistics.median(true), answer.doubts or is_silent or outcome == "chance"
+        detail = f"{team}: said {outcome}, {hours(said)} from {hours(before or 0)}; true {hours(true[0])} to {hours(true[-1])} from {hours(pairs[0][0])}"
+        signs = {"team": team, "jobs": row.get("jobs"), "outcome": outcome, "before": before, "after": after, "true": pairs}
+        yield Score(site.features(), f"{question} outcome", {"gains": median < 0, "loses": median > 0}.get(outcome, not moves), doubts,
+                    answer.match, not moves, None, detail, signs)
+        yield Score(site.features(), f"{question} change", is_near(said), doubts, answer.match, is_near(0), None, detail, signs)
+
+
+def score_team_site(site: Site, gangplan: Gangplan, truth: Truth) -> Iterator[Score]:
+    today, rng = truth.draw(site, 0), random.Random(len(site.jobs))
+    if site.quotas:  # from the team that waits least, and can spare it, to the team that waits most
+        taker = max(site.quotas, key=lambda team: today.get(f"delay/{team}", 0))
+        largest = {team: max((j.size for j in site.jobs if j.team == team), default=0) for team in site.quotas}
+        giver = min((team for team, q in site.quotas.items() if team != taker and q - NODE_GPUS >= largest[team]),
+                    key=lambda team: today.get(f"delay/{team}", math.inf))
+        moved = {taker: site.quotas[taker] + NODE_GPUS, giver: site.quotas[giver] - NODE_GPUS}
+        answer = gangplan.ask("quota", "run", *(word for team, q in moved.items() for word in ("--set", f"quota.{team}={q}")))
+        yield from score_teams("quota", site, replace(site, quotas=site.quotas | moved), answer, truth)
+    team = rng.choice(TEAMS)
+    yield from score_teams("demand", site, replace(site, demand=1.5, grows=team),
+                           gangplan.ask("demand", "run", "--set", f"demand.{team}=1.5"), truth)
+    step = -round(site.nodes / 7)
+    yield from score_teams("fewer", site, site.resized({"a100": step}),
+                           gangplan.ask("fewer", "run", "--set", f"nodes.a100={site.nodes + step}"), truth)
+
+    nodes = min(site.nodes // 2, site.quotas["llm"] // NODE_GPUS) if site.quotas else site.nodes // 2
+    for week in range(3):  # on a weekday's afternoon in each of the last three weeks, but not in the last days
+        submit = BEGIN + ((week + 1) * 7 + rng.randrange(3 if week == 2 else 5)) * DAY + 15 * HOUR
+        job = Job(DATED, "llm", submit, 2 * DAY, nodes, NODE_GPUS, "", False, 2 * DAY, "llm0")
+        queue = "queue: llm, " if site.quotas else ""
+        answer = gangplan.ask(f"dated-{week}", "run", "--set",
+                              f"workload.jobs=[{{id: big, tenant: llm, {queue}submit: {stamp(submit, '')}, gpus: {job.size}, duration: 2d}}]")
+        said, true = answer.get("answer", "added_job", "wait_seconds"), truth.of(replace(site, dated=job), "dated")
+        yield Score(site.features(), "dated job", said is not None and near(min(said, LONG), true, SLACK), answer.doubts or said is None,
+                    answer.match, near(0, true, SLACK), (true[-1] + SLACK) / (true[0] + SLACK),
+                    f"{stamp(submit, '')}: said {'nothing' if said is None else hours(said)}, true {hours(true[0])} to {hours(true[-1])}",
+                    {"said": said, "true": true, "submit": submit, "week": week})
+
+
 def print_table(title: str, rows: dict[str, Callable[[Score], bool]], scores: list[Score]) -> None:
     print(f"\n{title:<18} asked  right  doubted  wrong  baseline right  noise, median and most")
     for name, selects in rows.items():
@@ -590,6 +750,16 @@ def print_table(title: str, rows: dict[str, Callable[[Score], bool]], scores: li
             n, noise = Counter(s.verdict for s in own), [s.noise for s in own if s.noise]
             print(f"{name:<18}{len(own):6}{n['right']:7}{n['doubted']:9}{n['wrong']:7}{sum(s.baseline_is_true for s in own):16}"
                   + (f"  {statistics.median(noise):.2f}  {max(noise):.2f}" if noise else ""))
+
+
+def print_team_summary(scores: list[Score]) -> None:
+    traits = ("fair share", "drains", "user limit")
+    print_table("question", {q: lambda s, q=q: s.question == q for q in sorted({s.question for s in scores})}, scores)
+    for kind in ("outcome", "change", "dated job"):
+        print_table(kind, {"all": lambda s: True, "no trait": lambda s: not set(traits).intersection(s.features),
+                           **{f: lambda s, f=f: f in s.features for f in (*traits, "slurm", "kueue", "quotas")},
+                           **{f"{m} match": lambda s, m=m: s.match == m for m in ("good", "fair", "poor", "none")}},
+                    [s for s in scores if s.question.endswith(kind)])
 
 
 def print_summary(scores: list[Score]) -> None:
@@ -602,6 +772,9 @@ def print_summary(scores: list[Score]) -> None:
                             "no tier": lambda s: "tier" not in s.features,
                             **{f"{n} of the three": lambda s, n=n: main_features(s) == n for n in range(4)}}, scores)
     print_table("Match:", {m: lambda s, m=m: s.match == m for m in ("good", "fair", "poor", "none")}, scores)
+
+
+def print_total(scores: list[Score]) -> None:
     n = Counter(s.verdict for s in scores)
     print(f"\n{len(scores)} questions: {n['right']} right, {n['doubted']} refused or doubted, {n['wrong']} confidently wrong; "
           f"\"nothing changes\" has {sum(s.baseline_is_true for s in scores)} right")
@@ -613,21 +786,27 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--sites", type=int, default=len(MIXES))
     parser.add_argument("--keep", type=Path, metavar="DIR")
+    parser.add_argument("--teams", action="store_true", help="score the table of teams and a dated job, on sites with more traits")
     options = parser.parse_args()
+    draw, score, summarize = (draw_team_site, score_team_site, print_team_summary) if options.teams else (draw_site, score_site, print_summary)
 
     scores: list[Score] = []
     with tempfile.TemporaryDirectory() as scratch:
         for index in range(options.sites):
-            site, attempts = draw_site(options.seed, index)
+            site, attempts = draw(options.seed, index)
             digest = hashlib.sha256(repr([(a.job.id, a.start, a.hosts) for a in attempts]).encode()).hexdigest()[:6]
             folder = (options.keep or Path(scratch)) / f"{options.seed}-{index:02}-{digest}"
             folder.mkdir(parents=True, exist_ok=True)
             flags = export(site, attempts, folder)
             print(f"site {folder.name} ({', '.join(site.features())}): {shlex.join(flags)}")
-            for s in score_site(site, Gangplan(options.binary.resolve(), folder, flags), Truth(site, folder / "truth.json")):
-                print(f"  {s.question:<12}{s.verdict:<8} match {s.match:<5} {s.detail}", flush=True)
-                scores.append(s)
-    print_summary(scores)
+            gangplan, own = Gangplan(options.binary.resolve(), folder, flags), []
+            for s in score(site, gangplan, Truth(site, folder / "truth.json")):
+                print(f"  {s.question:<{15 if options.teams else 12}}{s.verdict:<8} match {s.match:<5} {s.detail}", flush=True)
+                own.append(s)
+            (gangplan.answers / "scores.json").write_text(json.dumps([{**asdict(s), "verdict": s.verdict} for s in own]))
+            scores += own
+    summarize(scores)
+    print_total(scores)
 
 
 if __name__ == "__main__":
