@@ -33,6 +33,7 @@ const (
 	FactLowered         FactCode = "lowered-quotas"
 	FactQuotaSum        FactCode = "quotas-exceed-cluster"
 	FactStrictOrder     FactCode = "inferred-strict-order"
+	FactFairShare       FactCode = "inferred-fair-share"
 	FactBorrowing       FactCode = "inferred-borrowing"
 	FactPacking         FactCode = "inferred-packing"
 	FactMayPack         FactCode = "may-pack"
@@ -118,6 +119,7 @@ var factNotes = map[FactCode]Note{
 	FactLowered:      shown(value),
 	FactQuotaSum:     shown("the inferred quotas add up to " + value),
 	FactStrictOrder:  shown("the queues have StrictFIFO here, since the logged jobs started in order"),
+	FactFairShare:    shown("Slurm has fair share with equal shares here, since logged jobs passed those of other users"),
 	FactBorrowing:    shown("the queues borrow here, since the log's jobs ran above their quotas"),
 	FactPacking:      shown("the scheduler packs pods here, since only that matches the recorded waits"),
 	FactVictims:      shown("jobs are preempted about as often as in the log, if the victims are those of " + value),

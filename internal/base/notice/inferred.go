@@ -26,8 +26,8 @@ type Inferred struct {
 	LacksPreemption string // why the replay lacks the preemptions of the log
 	DiscardsMore    string // how much more work than in the log Slurm's default order of victims discards
 
-	StrictOrder, Borrowing, Packing bool
-	MayPack                         bool // the log shows neither packed nor spread pods
+	StrictOrder, FairShare, Borrowing, Packing bool
+	MayPack                                    bool // the log shows neither packed nor spread pods
 }
 
 // EvidentQuotas returns today's quotas at which jobs waited, as --quotas takes them.
@@ -77,6 +77,7 @@ func (i Inferred) Facts() (facts Facts) {
 	add(FactLowered, i.Lowered)
 	add(FactQuotaSum, i.QuotaSum)
 	addIf(FactStrictOrder, i.StrictOrder)
+	addIf(FactFairShare, i.FairShare)
 	addIf(FactBorrowing, i.Borrowing)
 	addIf(FactPacking, i.Packing)
 	addIf(FactMayPack, i.MayPack)
@@ -100,6 +101,7 @@ func (fs Facts) Inferred() Inferred {
 		Lowered:     fs.valueOf(FactLowered),
 		QuotaSum:    fs.valueOf(FactQuotaSum),
 		StrictOrder: fs.Has(FactStrictOrder),
+		FairShare:   fs.Has(FactFairShare),
 		Borrowing:   fs.Has(FactBorrowing),
 		Packing:     fs.Has(FactPacking),
 		MayPack:     fs.Has(FactMayPack),

@@ -32,6 +32,7 @@ func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	add(shown.Victims != "", inferNothing, "the scheduler seems to preempt the jobs of %s", shown.Victims)
 	add(shown.BeyondQuotas != "", inferNothing, "the jobs of %s seem to run on idle GPUs, outside the teams' quotas", shown.BeyondQuotas)
 	add(shown.StrictOrder, inferNothing, "the queues seem to use StrictFIFO, since the logged jobs started in order")
+	add(shown.FairShare, inferNothing, "Slurm seems to use fair share, since jobs passed those of other users. The replay gives all teams equal shares")
 	add(shown.Borrowing, inferNothing, "the teams seem to borrow each other's idle quota, since they ran above their own")
 	add(shown.Packing, "--packing=false", "the scheduler seems to pack pods onto the fullest nodes, since only that fits the logged start times")
 

@@ -3,6 +3,8 @@ package file
 import (
 	"reflect"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // Slurm is the rules of a Slurm site. The policy `slurm` obeys them, and every policy obeys the
@@ -27,8 +29,8 @@ type Slurm struct {
 	Seen *SlurmSeen `yaml:"seen" json:",omitempty"` // written by `cluster import`
 }
 
-// DescribesSlurm reports whether the scenario has the rules of a Slurm site. A log alone may state only how Slurm treats its victims.
-// Its partitions, limits and tiers are then as unknown as without that.
+// DescribesSlurm reports whether the scenario has the rules of a Slurm site. A log alone may state only how Slurm treats its victims,
+// or show fair share. Its partitions, limits and tiers are then as unknown as without that.
 func (f *File) DescribesSlurm() bool {
 	if f.Slurm == nil {
 		return false
@@ -36,9 +38,13 @@ func (f *File) DescribesSlurm() bool {
 
 	rules := *f.Slurm
 	rules.Preemption = SlurmPreemption{Type: rules.Preemption.Type, Mode: rules.Preemption.Mode}
-	onlyTreatsVictims := reflect.ValueOf(rules).IsZero() && f.Slurm.Preemption != SlurmPreemption{}
+	infersFairShare := f.Facts.Has(notice.FactFairShare)
+	if infersFairShare {
+		rules.Priority.WeightFairShare, rules.Priority.WeightAge = 0, 0
+	}
+	hasNoRules := reflect.ValueOf(rules).IsZero() && (infersFairShare || f.Slurm.Preemption != SlurmPreemption{})
 	isOfLog := Or(f.Workload.Logged, Logged{}).PolicyFromFlag
-	return !isOfLog || !onlyTreatsVictims
+	return !isOfLog || !hasNoRules
 }
 
 // SlurmSeen holds settings of slurm.conf as `cluster import` saw them. No run reads them. `advise` needs

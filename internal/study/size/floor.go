@@ -63,7 +63,10 @@ func (scope loadScope) overloadByFloor(run *metrics.Run, r *sim.Result, discarde
 		}
 		for _, model := range append([]string{""}, r.Config.Cluster.Models...) {
 			gpus, limit := floor.GPUsByQuota[metrics.QuotaKey{Queue: queue.Name, Model: model}], quotaForModel(r.Config.Flavors, queue, model)
-			if limit == 0 || gpus < leastPartShare*floor.GPUs {
+			if len(r.Config.Flavors) <= 1 {
+				limit += meanQuota(r.Config, int32(i)) - quotas.GPUsOf(queue)
+			}
+			if limit <= 0 || gpus < leastPartShare*floor.GPUs {
 				continue
 			}
 			if own := gpus * topology.Milli / float64(limit); own > load {

@@ -1,0 +1,47 @@
+package site
+
+import (
+	"fmt"
+	"testing"
+)
+
+// logOfTwoUsers has jobs of the whole cluster and of one hour. Each day a heavy user submits six, and then a light user submits
+// one, which starts after some of those.
+func logOfTwoUsers(ahead int) string {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,team,user\n"
+	for day := range 10 {
+		for job := range 6 {
+			wait := job
+			if job >= ahead {
+				wait++
+			}
+			log += fmt.Sprintf("%d,1,32,%d,heavy,ann\n", 24*day, wait)
+		}
+		log += fmt.Sprintf("%d.5,1,32,%d.5,light,bo\n", 24*day, ahead-1)
+	}
+	return log
+}
+
+func TestSlurmGetsTheFairShareThatItsLogShows(t *testing.T) {
+	for _, c := range []struct {
+		name, policy string
+		ahead        int
+		sets         []string
+		infers, want bool
+	}{
+		{"the light user passes", "slurm", 1, nil, true, true},
+		{"jobs start in order", "slurm", 6, nil, true, false},
+		{"stated rules", "slurm", 1, []string{"slurm.priority.weightAge=1000"}, true, false},
+		{"another scheduler", "gang", 1, nil, true, false},
+		{"no inference", "slurm", 1, nil, false, false},
+	} {
+		s := settleAsAsked(t.Context(), t, logOfTwoUsers(c.ahead), Options{Policy: c.policy, Purpose: Purpose{Infers: c.infers}}, c.sets...)
+		hasWeight := s.Base.Slurm != nil && s.Base.Slurm.Priority.WeightFairShare > 0
+		if s.Shown.FairShare != c.want || hasWeight != c.want {
+			t.Errorf("%s: fair share is shown = %v and has a weight = %v, want %v", c.name, s.Shown.FairShare, hasWeight, c.want)
+		}
+		if c.want && s.Base.DescribesSlurm() {
+			t.Errorf("%s: the scenario passes for one with the site's rules and limits", c.name)
+		}
+	}
+}
