@@ -76,6 +76,25 @@ func (o *Opening) SpeakOfOutage(own, whole Ruling) {
 	o.addWholeLog(own, whole)
 }
 
+// AddedInPeriod says what a period that gangplan has chosen does with the jobs that a what-if adds to the log.
+type AddedInPeriod struct {
+	Jobs    int    // in the whole what-if
+	Moved   int    // by whole weeks, into the period
+	Lacking int    // they keep their dates, which are outside the period
+	From    string // the beginning of the period, as a scenario writes it
+}
+
+// AddAddedJobs follows SpeakOfLastWeeks or SpeakOfOutage, and says which added jobs that period has.
+func (o *Opening) AddAddedJobs(added AddedInPeriod) {
+	if added.Moved > 0 {
+		o.insert(o.beforePremises(), Reservation, "gangplan has moved the added jobs into that period by whole weeks.")
+	}
+	if added.Lacking > 0 {
+		o.insert(o.beforePremises(), Reservation, fmt.Sprintf("This size leaves out %s with a date outside that period, which begins at %s.",
+			text.Count(added.Lacking, "added job"), added.From))
+	}
+}
+
 // AddServedOutage follows SpeakOfLastWeeks if the jobs that meet an outage need no more nodes. An outage before those weeks
 // would otherwise seem to have been ignored.
 func (o *Opening) AddServedOutage() {

@@ -27,5 +27,5 @@
 //     purchase.go has the notes before a purchase. inplace.go finds the changes that a site has made already.
 //   - Further runs: otherstart.go tries the other start of a log, userlimit.go a higher limit for users, and cap.go
 //     the cluster without its cap on run times. period.go finds the weeks after a rise, and the days of an outage.
-//     lookback.go sums the log for a review.
+//     addedjobs.go moves added jobs into those periods. lookback.go sums the log for a review.
 package record

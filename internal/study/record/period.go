@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -25,8 +26,11 @@ const fewestJobsOfOutage = 100
 type HardPeriod struct {
 	file.Period
 	IsOfOutage bool
+	Added      answer.AddedInPeriod
 
-	followsOutage bool // which has ended before it
+	followsOutage bool     // which has ended before it
+	moves         []string // the paths and values that bring added jobs into it
+	listedEntries int      // of the workload.jobs to which the moves refer
 }
 
 // HardPeriods returns the trend of an evaluator's log, which may be nil, and the periods that a purchase must serve too. There
@@ -55,6 +59,10 @@ func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardP
 	}
 	if period, hasOne := PeriodOfOutage(logged, e.Base); hasOne {
 		periods = append(periods, HardPeriod{Period: period, IsOfOutage: true})
+	}
+	for i := range periods {
+		periods[i].listedEntries = len(e.Base.Workload.Jobs)
+		periods[i].takeAddedJobs(e, logged)
 	}
 	return trend, periods, nil
 }
@@ -95,22 +103,27 @@ func PeriodOfOutage(logged *scenario.Scenario, whatIf *file.File) (p file.Period
 	return p, 2*len(within) < len(scenario.MeasuredJobs(logged.Config))
 }
 
-// Of returns an evaluator of the same site and what-if in the period. It drops the recorded waits that are of the whole log.
+// Of returns an evaluator of the same site and what-if in the period, into which it moves an added team. It drops the recorded waits that are of the whole log.
 func (h *HardPeriod) Of(e *study.Evaluator) (*study.Evaluator, error) {
 	pairs := h.Pairs()
 	if h.followsOutage {
 		pairs = append(pairs, "outage", "null")
 	}
 	cut, err := e.Edited(func(f *file.File) (*file.File, error) {
+		pairs := slices.Concat(pairs, h.movesOf(f))
 		if f.Record == nil {
 			return With(f, pairs...)
 		}
 		return With(f, slices.Concat(pairs, []string{"record.match", "null", "record.waits", "null"})...)
 	})
-	if err != nil || !h.followsOutage || cut.WhatIf == nil {
+	if err != nil || cut.WhatIf == nil {
 		return cut, err
 	}
 
+	cut.WhatIf.Changes = withoutLackingJobs(cut.WhatIf.Changes, h.Added)
+	if !h.followsOutage {
+		return cut, nil
+	}
 	cut.WhatIf.Changes = lists.Filter(cut.WhatIf.Changes, func(change string) bool { return !strings.HasPrefix(change, "outage=") })
 	if len(cut.WhatIf.Changes) == 0 {
 		cut.WhatIf = nil

@@ -144,6 +144,9 @@ func (p Periods) Word(o *answer.Opening, log *metrics.Log, own, whole answer.Rul
 			o.AddServedOutage()
 		}
 	}
+	if p.Leading != nil {
+		o.AddAddedJobs(p.Leading.Added)
+	}
 	if p.Trend.IsRising() && !g.IsStated() {
 		o.OfferGrowth()
 	}

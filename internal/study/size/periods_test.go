@@ -343,3 +343,32 @@ func TestAScheduleStartsFromTheLastWeeksEvenWithoutAClearRise(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAddedTeamMeetsTheRisenDemand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	rising := quarterOf(func(day int) int { return 3 + 2*(day/56) })
+	const team = "[{id: new, tenant: robots, gpus: 16, duration: 20h, "
+	for name, c := range map[string]struct {
+		jobs  string
+		want  answer.AddedInPeriod
+		toBuy int
+	}{
+		"it arrives early":  {"count: 28, submit: 1d, submitEvery: 1d}]", answer.AddedInPeriod{Jobs: 28, Moved: 28}, 3},
+		"it spans the log":  {"count: 84, submitEvery: 1d}]", answer.AddedInPeriod{Jobs: 84}, 3},
+		"jobs have one day": {"count: 2, submit: 36h}]", answer.AddedInPeriod{Jobs: 2, Lacking: 2}, 1},
+	} {
+		_, periods, err := record.HardPeriods(quarterWith(t, rising, "workload.jobs", team+c.jobs), false)
+		if err != nil || len(periods) != 1 {
+			t.Fatalf("%s: periods = %v with the error %v, want the last weeks", name, periods, err)
+		}
+		if c.want.From = "55d"; periods[0].Added != c.want {
+			t.Errorf("%s: added jobs = %+v, want %+v", name, periods[0].Added, c.want)
+		}
+		r := sizeQuarter(t, rising, "mean<=45m", Growth{}, "workload.jobs", team+c.jobs)
+		if got := file.Or(r.Ruling.NodesToBuy, -1); got != c.toBuy {
+			t.Errorf("%s: %d nodes to buy, want %d", name, got, c.toBuy)
+		}
+	}
+}

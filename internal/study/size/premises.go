@@ -140,6 +140,9 @@ func (s *search) withoutAddedJobs(f *PolicyResult) []doubt {
 	}
 
 	added := len(lists.Filter(s.q.given.AddedJobs(), func(isAdded bool) bool { return isAdded }))
+	if added == 0 { // all are outside the period
+		return nil
+	}
 	nodes := f.sufficient.Nodes()
 	d := doubt{Premise: Premise{Sets: onlyLog}, least: s.q.nodesAt(0), first: nodes, most: max(nodes, s.largestPurchase())}
 	d.Alternative = Alternative{Code: projectEffect, Premise: "you leave out the " + text.Count(added, "added job"), InsteadOf: nodes}
