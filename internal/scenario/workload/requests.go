@@ -8,9 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/model/needs"
@@ -32,6 +35,10 @@ type requestResolver struct {
 	config      file.Resources
 	guessed     map[string][]topology.Resource // see guessedQuotas
 
+	// sharesForSlices lets a MIG slice take its part of any GPU, since the nodes are described without any slices.
+	sharesForSlices bool
+	asShares        map[string]bool // those resources
+
 	offered   map[string]bool
 	shares    map[string][]int64 // distinct, by GPU resource
 	reachable map[string][]int64 // cache of sharesInReach
@@ -41,7 +48,8 @@ type requestResolver struct {
 
 // newRequestResolver returns one that knows the nodes, and neither queues nor settings.
 func newRequestResolver(declared *topology.Cluster) *requestResolver {
-	x := &requestResolver{declared: declared, offered: map[string]bool{}, shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
+	x := &requestResolver{declared: declared, offered: map[string]bool{}, shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{},
+		asShares: map[string]bool{}}
 	for i := range declared.Nodes {
 		n := &declared.Nodes[i]
 		for name, amount := range n.Extended {
@@ -59,6 +67,7 @@ func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluste
 	x.queues, x.imported, x.guessed = queues, spec.Cluster.Imported, guessedQuotas(spec, queues, cluster)
 	x.gpuResource, x.config = spec.Resources.GPUResource(), file.Or(spec.Resources, file.Resources{})
 	x.kueue, _ = kueueversion.Lookup(spec.Kueue) // another stage reports an unknown one
+	x.sharesForSlices = !x.imported && !slices.ContainsFunc(slices.Collect(maps.Keys(x.offered)), isMIG)
 	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
 	needed := func(j *workloads.Job) bool {
 		return every || j.Queue == OutsideKueue || slices.ContainsFunc(j.PodSets, needsResolving)
@@ -79,6 +88,14 @@ func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluste
 			return
 		}
 	}
+	if len(x.asShares) > 0 {
+		r.Assumptions.Add(notice.KindGuessed.Note("mig-as-share", "no node has MIG slices, so the pods with %s take that part of any GPU",
+			text.Few(slices.Sorted(maps.Keys(x.asShares)), stage.MaxListed)))
+	}
+	if parts := lists.Filter(slices.Sorted(maps.Keys(x.ignored)), isPartOfGPU); len(parts) > 0 {
+		r.Doubt("uncounted-gpu-parts", "the pods with %s take no GPU in the simulation, because only the nodes show which part of a GPU that is: "+
+			"give --nodes the output of kubectl get nodes -o json", text.Few(parts, stage.MaxListed))
+	}
 	if len(x.ignored) > 0 {
 		r.Assumptions.Add(notice.KindNotModelled.Note("unlimited-resource", "the supply of %s: no node lists it under resources, so only quota limits it",
 			text.Few(slices.Sorted(maps.Keys(x.ignored)), stage.MaxListed)))
@@ -89,6 +106,50 @@ func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluste
 	}
 }
 
+func isMIG(resource string) bool { return strings.HasPrefix(resource, clusters.MigPrefix) }
+
+// isPartOfGPU reports whether a resource counts MIG slices, time slices or virtual GPUs.
+func isPartOfGPU(resource string) bool {
+	return labels.IsAccelerator(resource) && (isMIG(resource) || strings.HasSuffix(resource, ".shared") || strings.Contains(resource, "/vgpu"))
+}
+
+// takeSlices returns the milli-GPUs of a pod's MIG slices that count as parts of GPUs, and those of them that a quota books as GPUs.
+// It removes the latter from the requests. ownQuota names the others, which Kueue books as slices.
+func (x *requestResolver) takeSlices(named map[string]int64) (gpus, bookedGPUs int64, ownQuota []string) {
+	for _, name := range slices.Sorted(maps.Keys(named)) {
+		if !x.sharesForSlices || !isMIG(name) || strings.HasSuffix(name, ".shared") || slices.Contains(x.config.QuotaOnly, name) {
+			continue
+		}
+		mig, hasProfile := slurm.ParseMIG(name)
+		if !hasProfile {
+			continue
+		}
+
+		x.asShares[name] = true
+		part := min(named[name], workloads.MaxGPUs) * mig.Milli()
+		gpus += part
+		if x.booksByName(name) {
+			ownQuota = append(ownQuota, name)
+		} else {
+			bookedGPUs += part
+			delete(named, name)
+		}
+	}
+	return gpus, bookedGPUs, ownQuota
+}
+
+// booksByName reports whether some quota or transformation names a resource.
+func (x *requestResolver) booksByName(name string) bool {
+	for i := range x.queues.Queues {
+		for _, g := range x.queues.Queues[i].Groups {
+			if g.CoversExtended(name) {
+				return true
+			}
+		}
+	}
+	return slices.ContainsFunc(x.config.Transformations, func(t file.Transformation) bool { return t.Input == name })
+}
+
 func needsResolving(s workloads.PodSet) bool {
 	return s.Extended != nil || s.QuotaCPU != nil || s.QuotaMemory != nil
 }
@@ -97,6 +158,13 @@ func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	gpus, named := x.splitGPUs(s)
 	s.Request[topology.GPU] = gpus
 	booked := s.Request
+	ofSlices, bookedSlices, ownQuota := x.takeSlices(named)
+	if ofSlices > 0 {
+		gpus = partOfGPUs(gpus + ofSlices)
+	}
+	if bookedSlices > 0 {
+		booked[topology.GPU] = partOfGPUs(booked[topology.GPU] + bookedSlices)
+	}
 	isSpark := s.Name == "driver" || s.Name == "executor" // a trace keeps no kind
 	if booksRequests := isSpark && x.kueue.Has(kueueversion.SparkRequests); !booksRequests {
 		booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
@@ -117,7 +185,7 @@ func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(named)) {
 		switch {
-		case slices.Contains(x.config.QuotaOnly, name), name == "ephemeral-storage" && !x.offered[name]:
+		case slices.Contains(x.config.QuotaOnly, name), slices.Contains(ownQuota, name), name == "ephemeral-storage" && !x.offered[name]:
 			delete(named, name)
 		case x.shares[name] != nil || clusters.IsWholeGPU(name):
 			take(name, min(named[name], workloads.MaxGPUs)*topology.Milli)
