@@ -58,7 +58,8 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		pods:    notInLog(slices.Concat(services.Pods, ofOtherLog.pods), logged.Config),
 		queueOf: lists.Merged(queuesOfJobs(f, dir), ofOtherLog.queueOf),
 	}
-	earlier, later := lacking.splitAt(lastSubmission(logged))
+	first, last := submissionsOf(logged)
+	earlier, later := lacking.splitAt(last)
 	notebooks, later := later.splitNotebooks(f.Cluster.Nodes)
 	if notebooks.pods != nil {
 		sentence := fmt.Sprintf("the services of one GPU that started after the log (%s) are left out, as notebooks that will end", notebooks.names())
@@ -74,19 +75,37 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 	jobs := later.jobsByAge()
 	withOldest := func(count int) (*file.File, error) {
 		restarted, fresh := later.splitOff(jobs[:count])
-		duringLog, err := releaseNodes(f, services.Pods, slices.Concat(notebooks.pods, fresh.pods)).Apply(f)
+		released, err := releaseNodes(f, services.Pods, slices.Concat(notebooks.pods, fresh.pods)).Apply(f)
 		if err != nil {
 			return nil, err
 		}
-		ofHeld := Services{slices.Concat(earlier.pods, restarted.pods), lacking.queueOf}.Changes(duringLog)
+		ofHeld := Services{slices.Concat(earlier.pods, restarted.pods), lacking.queueOf}.Changes(released)
 		fresh.list(ofHeld)
-		return ofHeld.Apply(duringLog)
+		return ofHeld.Apply(released)
 	}
 	fit := func(count int) bool {
 		restarted, _ := later.splitOff(jobs[:count])
 		beside, invalid := withOldest(count)
 		return invalid == nil && restarted.fitBesideLog(beside, withLog, dir, cache)
 	}
+
+	// 5. A service that began during the log holds its GPUs throughout, as it will from now on. The assumptions name it if the
+	// logged jobs used those GPUs. Beside a log without dates, any service may have begun during it.
+	_, duringLog := earlier.splitAt(first)
+	if first.IsZero() {
+		duringLog = earlier
+	}
+	if len(duringLog.pods) > 0 {
+		if beside, invalid := withOldest(0); invalid == nil && !duringLog.fitBesideLog(beside, withLog, dir, cache) {
+			sentence := fmt.Sprintf("the services that seem to have begun during the log (%s) hold their GPUs from the start of the replay", duringLog.names())
+			var named quickstart.Changes
+			named.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
+			if f, err = named.Apply(f); err != nil {
+				return nil, err
+			}
+		}
+	}
+
 	if len(jobs) == 0 || fit(len(jobs)) {
 		return withOldest(len(jobs))
 	}

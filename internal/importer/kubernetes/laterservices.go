@@ -19,7 +19,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A log is often exported before the dump is taken. This file judges the services whose pods started in between.
+// A log is often exported before the dump is taken. This file judges the services whose pods started in between, or during the log.
 
 // LaterServices returns those that a scenario lists as having started after its log. Its nodes and limits still have their GPUs.
 func LaterServices(f *file.File) Services {
@@ -45,13 +45,13 @@ func (s Services) list(changes *quickstart.Changes) {
 // sinceLayout is that of ServicePod.Since, in UTC.
 const sinceLayout = "2006-01-02T15:04"
 
-// lastSubmission returns the zero time for a log without dates.
-func lastSubmission(log *scenario.Scenario) time.Time {
+// submissionsOf returns the first and the last of a log, or zero times if it has no dates.
+func submissionsOf(log *scenario.Scenario) (first, last time.Time) {
 	jobs := log.Config.NumJobs()
 	if jobs == 0 || log.Start.IsZero() {
-		return time.Time{}
+		return first, last
 	}
-	return log.Start.Add(time.Duration(log.Config.Job(jobs - 1).Submit))
+	return log.Start.Add(time.Duration(log.Config.Job(0).Submit)), log.Start.Add(time.Duration(log.Config.Job(jobs - 1).Submit))
 }
 
 // splitAt sets apart the services whose pods all started after some time. None did if that time is zero.
