@@ -18,7 +18,7 @@
 //     a gain that is only an error of the replay.
 //   - Further questions: extend.go lets a plan add changes, scheduler.go makes the choice under kube-scheduler, and
 //     changed.go gives the rows of the steps. morenodes.go tries more nodes, of the kinds that shortnodes.go finds.
-//   - The quotas: quotas.go finds out whether a raise helps, and whether a change would halt Volcano.
+//   - The quotas: quotas.go finds out whether a raise helps, and whether a change would halt Volcano. sparequota.go names unused quota.
 //   - Applying the advice: kueue_script.go writes Kueue's script, configfiles.go replaces whole configurations,
 //     kustomize.go makes a component for git, and stored.go saves the files.
 //   - The answer of advise: find.go builds that of answer.go. actions.go, sentences.go and notes.go word it, and
