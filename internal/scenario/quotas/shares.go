@@ -2,8 +2,10 @@ package quotas
 
 import (
 	"maps"
+	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -43,6 +45,18 @@ func checkShares(queues *Queues, shares map[string]float64, r *stage.Report) boo
 	return r.Errors.Len() == before
 }
 
+// withoutSurplus rounds some gains, in milli-GPUs, down to whole GPUs if the nearest ones would add up to more than the gains do.
+// The quotas would otherwise exceed the cluster.
+func withoutSurplus(gains []float64) {
+	roundedUpBy := func(gain float64) float64 { return float64(math.Round(gain/topology.Milli)*topology.Milli) - gain }
+	surplus := lists.Sum(lists.Map(gains, roundedUpBy))
+	for ; surplus > topology.Milli/2; surplus -= topology.Milli {
+		excesses := lists.Map(gains, roundedUpBy)
+		most := slices.Index(excesses, slices.Max(excesses))
+		gains[most] += excesses[most] - topology.Milli
+	}
+}
+
 // divideGain gives the queues as much more quota in all as proportional growth would, but divided by some weights. Their
 // other resources follow their GPUs. A queue with the default quota has the whole of the scaled cluster already.
 func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
@@ -64,9 +78,10 @@ func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
 		}
 	}
 
-	for _, q := range gaining {
-		gain := all * (queues.Factor - 1) * shares[q.Name] / weights
-		factor := 1 + gain/float64(max(1, GPUsOf(q)))
+	gains := lists.Map(gaining, func(q *quota.Queue) float64 { return all * (queues.Factor - 1) * shares[q.Name] / weights })
+	withoutSurplus(gains)
+	for i, q := range gaining {
+		factor := 1 + gains[i]/float64(max(1, GPUsOf(q)))
 		for resource := range q.Nominal {
 			hardware.ScaleAmount(&q.Nominal[resource], resource, factor)
 		}
