@@ -98,7 +98,11 @@ func (o *Opening) AddAddedJobs(added AddedInPeriod) {
 // AddServedOutage follows SpeakOfLastWeeks if the jobs that meet an outage need no more nodes. An outage before those weeks
 // would otherwise seem to have been ignored.
 func (o *Opening) AddServedOutage() {
-	o.insert(o.beforePremises(), Reservation, "The outage takes no more nodes than those weeks do.")
+	sentence := "The outage takes no more nodes than those weeks do."
+	if o.Schedule.IsDecision() {
+		sentence = "The schedule covers the outage only at the demand of its own days, so an outage in the coming months needs more nodes."
+	}
+	o.insert(o.beforePremises(), Reservation, sentence)
 }
 
 // basis begins a sentence that goes on with the jobs on which a decision rests.

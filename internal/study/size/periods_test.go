@@ -173,6 +173,7 @@ func TestInvalidGrowthIsRefused(t *testing.T) {
 		{"a=10%,2%", "90d"}: true, {"5%", ""}: true,
 		{"5%,2%", ""}: false, {"a=5%,a=2%", ""}: false, {"a=", ""}: false, {"nobody=5%", ""}: false,
 		{"0%", "90d"}: false, {"5%", "soon"}: false, {"5%", "2027-06-30"}: false, {"5%", "0"}: false, {"5%", "3000d"}: false,
+		{"a=-20%,2%", "90d"}: true, {"a=-100%", ""}: false, {"-5%", ""}: false,
 		{"5%", "12m"}: false, {"5%", "23h"}: false, {"5%", "1d"}: true,
 	} {
 		g, err := ParseGrowth(flags[0], flags[1])
@@ -369,6 +370,48 @@ func TestAnAddedTeamMeetsTheRisenDemand(t *testing.T) {
 		r := sizeQuarter(t, rising, "mean<=45m", Growth{}, "workload.jobs", team+c.jobs)
 		if got := file.Or(r.Ruling.NodesToBuy, -1); got != c.toBuy {
 			t.Errorf("%s: %d nodes to buy, want %d", name, got, c.toBuy)
+		}
+	}
+}
+
+func TestAddedJobsDoNotGrow(t *testing.T) {
+	e := quarterWith(t, quarterOf(steadily), "workload.jobs", "[{id: new, tenant: robots, gpus: 8, duration: 1h, submit: 1d}]")
+	for rates, isValid := range map[string]bool{"robots=30%": false, "a=30%": true} {
+		if err := growthOf(t, rates, "").Check(e); (err == nil) != isValid {
+			t.Errorf("%s: error = %v, want none: %v", rates, err, isValid)
+		}
+	}
+}
+
+// The log never waited on four nodes, but a service now holds most of one.
+func TestAServiceThatBeganDuringTheLogNeedsItsNode(t *testing.T) {
+	for lastNode, toBuy := range map[string]int{"gpus: 1, hasServices: true": 1, "gpus: 8, hasServices: true": 0} {
+		dir := t.TempDir()
+		log := "submit_hours,recorded_wait_seconds,duration_hours,gpus\n"
+		for day := range 14 {
+			log += strings.Repeat(fmt.Sprintf("%d,1,4,8\n", 24*day), 4)
+		}
+		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		site := parse(t, "cluster: {imported: true, nodes: [{name: a, gpus: 8}, {name: b, gpus: 8}, {name: c, gpus: 8}, {name: d, "+lastNode+"}]}\n"+
+			"workload: {trace: {file: jobs.csv}}\npolicies: [backfill]")
+		targets, err := ParseTargets([]string{"mean<=10m"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		a, err := FindForAllPeriods(t.Context(), &study.Evaluator{Base: site, Dir: dir}, func(e *study.Evaluator) (*Question, error) {
+			q, err := Ask(nil, e, targets)
+			if err == nil {
+				q.OwnRange = true
+			}
+			return q, err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := file.Or(a.Answer().Result().Ruling.NodesToBuy, -1); got != toBuy {
+			t.Errorf("%s: %d nodes to buy, want %d", lastNode, got, toBuy)
 		}
 	}
 }

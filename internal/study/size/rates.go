@@ -35,7 +35,7 @@ func ParseGrowth(rates, through string) (g Growth, err error) {
 		if _, isRepeated := byName[team]; isRepeated {
 			return g, fmt.Errorf("--growth %s: expected one rate for each team, and at most one for all others, as in llm=10%%,2%%", rates)
 		}
-		byName[team], err = ParsePercent("--growth", part[at+1:])
+		byName[team], err = parseRate(team, part[at+1:])
 		if err != nil {
 			return g, err
 		}
@@ -54,6 +54,19 @@ func ParseGrowth(rates, through string) (g Growth, err error) {
 	}
 	g.Through, err = parseThrough(through)
 	return g, err
+}
+
+// parseRate takes a percentage, which may be negative for a single team. The team is "" for all others.
+func parseRate(team, rate string) (float64, error) {
+	fall, falls := strings.CutPrefix(strings.TrimSpace(rate), "-")
+	if !falls || team == "" {
+		return ParsePercent("--growth", rate)
+	}
+	share, invalid := ParsePercent("--growth", fall)
+	if invalid != nil || share >= 1 {
+		return 0, fmt.Errorf("--growth %s=%s: expected a fall of less than 100%% a month, such as -20%%", team, rate)
+	}
+	return -share, nil
 }
 
 // parseThrough takes a last day, a last month such as 2026-12, or a time of at least a day.
@@ -101,12 +114,25 @@ func (g Growth) Words() string {
 	if g.ByTeam == nil {
 		return PercentOf(g.Rate) + " more demand each month"
 	}
-	parts := lists.Map(g.teams(), func(team string) string { return text.OneLine(team) + " by " + PercentOf(g.ByTeam[team]) })
-	first := g.teams()[0]
-	parts[0] = text.OneLine(first) + " growing by " + PercentOf(g.ByTeam[first]) + " a month"
-	if g.Rate != 0 {
-		parts = append(parts, "the others by "+PercentOf(g.Rate))
+	var parts []string
+	var lastVerb string
+	add := func(who string, rate float64) {
+		verb := " growing"
+		if rate < 0 {
+			verb = " shrinking"
+		}
+		if verb != lastVerb {
+			who += verb
+		}
+		parts, lastVerb = append(parts, who+" by "+PercentOf(math.Abs(rate))), verb
 	}
+	for _, team := range g.teams() {
+		add(text.OneLine(team), g.ByTeam[team])
+	}
+	if g.Rate != 0 {
+		add("the others", g.Rate)
+	}
+	parts[0] += " a month"
 	return text.List(parts)
 }
 
@@ -128,9 +154,23 @@ func (g Growth) Check(e *study.Evaluator) error {
 			known := slices.Sorted(maps.Keys(shares))
 			return fmt.Errorf("--growth: no job has the team %q%s: the teams are %s", team, text.Hint(team, known), cmp.Or(text.Few(known, most), "none"))
 		}
+		if g.hasOnlyAddedJobs(s, team) {
+			return fmt.Errorf("--growth: the team %q has only added jobs, which do not grow: leave out its rate, and add as many jobs as you expect", team)
+		}
 	}
 	_, err = g.months(s, endOfLog(s))
 	return err
+}
+
+// hasOnlyAddedJobs reports whether a scenario adds jobs to a log that has none of a team.
+func (g Growth) hasOnlyAddedJobs(s *scenario.Scenario, team string) bool {
+	teamOf, areAdded := demand.TeamRuleFor(g.teams(), s.Config.DistinctTemplates()), s.AddedJobs()
+	for i, isAdded := range areAdded {
+		if !isAdded && teamOf(s.Config.Template(i)) == team {
+			return false
+		}
+	}
+	return areAdded != nil
 }
 
 // sharesOfTeams divides the work that arrives in a scenario.
