@@ -83,3 +83,11 @@ func TestNoNewDumpIsAskedForIfACohortHasTheQuota(t *testing.T) {
 		t.Errorf("the script does not give its reason (error %v):\n%s", err, script)
 	}
 }
+
+func TestTheResultsStayOutOfTheDump(t *testing.T) {
+	writeBusySite(t, "")
+	gangplan(t, 2, strings.Fields("advise dump --trace log.csv --policy gang --out dump")...)
+	if files, err := os.ReadDir("dump"); err != nil || len(files) != 1 {
+		t.Errorf("the dump has the files %v with the error %v, want only its own", files, err)
+	}
+}

@@ -34,13 +34,18 @@ func (f *todayFlags) selectToday(s *scenario.Scenario) error {
 	return record.SelectToday(s, f.policy)
 }
 
-// checkScenarios makes sure that the scenarios which --out writes can name their inputs, and do not replace that of -f.
+// checkScenarios makes sure that the scenarios which --out writes can name their inputs, and do not replace that of -f or spoil a dump.
 func (f *todayFlags) checkScenarios(cmd *cobra.Command, paths ...string) error {
 	if f.out == "" {
 		return nil
 	}
 	if err := f.start.checkLasting(cmd); err != nil {
 		return err
+	}
+	out, absentOut := os.Stat(f.out)
+	dump, absentDump := os.Stat(f.start.dump)
+	if errors.Join(absentOut, absentDump) == nil && os.SameFile(out, dump) {
+		return fmt.Errorf("--out %s is the dump, which gangplan could not read with the results in it: expected another folder", f.out)
 	}
 	for _, path := range paths {
 		written, absentOutput := os.Stat(path)
