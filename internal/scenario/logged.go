@@ -100,7 +100,8 @@ func (l *LoggedCluster) Calibrate(seed uint64, run LoggedRun) (*hardware.Calibra
 		seeded.Seed = &seed
 		s, err := resolve(&seeded, l.open, l.traces)
 		if err != nil {
-			return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
+			return nil, fmt.Errorf("the cluster that ran the log (workload.logged) is invalid: %w\n"+
+				"if an added job names a new queue, list that queue with the others in --quotas; otherwise correct or remove that field", err)
 		}
 
 		if HasHopelessTimeout(s.Config) { // the logged gangs did run, so their cluster had no such timeout

@@ -108,7 +108,7 @@ func TestFindingTellsQuotaFromPlacement(t *testing.T) {
 	// The jobs a are spread over both nodes, so b holds the rest of the quota and no node.
 	write(t, "s.yaml", hosts+"workload: {jobs: [{id: a, count: 2, gpus: 4, duration: 9h}, {id: b, submit: 1m, gpus: 8, duration: 1m},"+
 		"{id: c, count: 8, submit: 2m, gpus: 1, duration: 1m}]}")
-	says(t, 0, run, "because the GPUs are in use or booked", "placement may be the limit")
+	says(t, 0, run, "because admitted jobs have booked the GPUs", "placement may be the limit")
 }
 
 func TestCheckHonoursReplaysAndShowsBounds(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestAQuotaOfTheWholeClusterIsNotBlamed(t *testing.T) {
-	for isCluster, want := range map[bool]string{true: "the GPUs are in use or booked", false: "the queue lacks quota"} {
+	for isCluster, want := range map[bool]string{true: "admitted jobs have booked the GPUs that are still free", false: "the queue lacks quota"} {
 		c := seeds("a", delays(1000)...)
 		r := c.Runs[0]
 		r.Metrics = r.Metrics.With(metrics.Values{{Name: bookedQuota, Number: 80}})

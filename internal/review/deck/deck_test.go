@@ -472,3 +472,11 @@ func TestNoTextStandsBesideAWideTableInMarkdown(t *testing.T) {
 		}
 	}
 }
+
+func TestANameIsNoEmojiInMarkdown(t *testing.T) {
+	for words, want := range map[string]string{"a :smile: b": `a \:smile\: b`, "at 09:30:00: none": "at 09:30:00: none"} {
+		if got := escaped(words); got != want {
+			t.Errorf("%q is written as %q, want %q", words, got, want)
+		}
+	}
+}

@@ -198,7 +198,11 @@ func pipeTable(t *figure.Table) string {
 // pandocMarks escapes what pandoc reads as markup beyond that of a wiki: citations, superscripts, attributes, quotes and dashes.
 var pandocMarks = strings.NewReplacer("@", `\@`, "^", `\^`, "{", `\{`, "}", `\}`, `"`, `\"`, "--", `-\-`, "...", `.\.\.`)
 
+// emoji matches names between colons, such as :smile:, but no time of day.
+var emoji = regexp.MustCompile(`:(([\w+\\-]*[a-z+][\w+\\-]*|-1|100|1234):)+`)
+
 // escaped keeps any name from becoming markup.
 func escaped(words string) string {
-	return pandocMarks.Replace(tableprint.MarkdownText(strings.TrimSpace(words)))
+	words = pandocMarks.Replace(tableprint.MarkdownText(strings.TrimSpace(words)))
+	return emoji.ReplaceAllStringFunc(words, func(name string) string { return strings.ReplaceAll(name, ":", `\:`) })
 }
