@@ -21,9 +21,15 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
+
+// borrowsAnyGPU is metrics.Setup.BorrowsAnyGPU for a policy that derives from root.
+func borrowsAnyGPU(c *sim.Config, root string) bool {
+	return root != "gang" && root != "gang-topology" && slices.ContainsFunc(c.Queues, func(q quota.Queue) bool { return q.Cohort != "" })
+}
 
 // setupOf returns the part of a run's setup that all policies of a scenario share.
 func setupOf(s *scenario.Scenario) metrics.Setup {

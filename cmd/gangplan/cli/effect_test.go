@@ -2,9 +2,16 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -35,6 +42,55 @@ func TestRunAndSweepGiveOneEffect(t *testing.T) {
 		got, want := figures(ranking.EffectIn(ranking.Rank(ranking.ByPolicy(ofRun.Runs)))), figures(ofSweep.Finding.Effect)
 		if got != want || got[3] <= got[2] {
 			t.Errorf("%s: run has %v and sweep %v, want equal figures and a longer delay", change, got, want)
+		}
+	}
+}
+
+func TestEveryWayToAskHasTheSameShareOfWork(t *testing.T) {
+	// Each of two teams keeps 15 of its 16 GPUs busy for ten days.
+	log := "submit_hours,duration_hours,gpus,queue\n"
+	for at := 0; at <= 240; at += 4 {
+		log += strings.Repeat(fmt.Sprintf("%d,3.75,8,a\n%[1]d,3.75,8,b\n", at), 2)
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, c := range []struct {
+		ask      string
+		want     float64
+		wantFill bool
+	}{
+		{"run --set quota.a=8", 1 - 8.0/15, false},
+		{"run --vary quota.a=8", 1 - 8.0/15, false},
+		{"sweep --vary quota.a=16,8", 1 - 8.0/15, false},
+		{"sweep --vary quota.a=12,8", 1 - 8.0/15, false},
+		{"run --set quota.a=8 --set borrowing=on", 0, true},
+		{"run --set quota.a=24", 0, true},
+		{"run --set demand=1.5", 0, false},
+	} {
+		args := append(strings.Fields(c.ask), path, "--nodes", "6x8", "--policy", "backfill", "--quotas", "a=16,b=16", "--replays", "1", "-o", "json")
+		if args[0] == "sweep" {
+			args = append(args, "--plots=false", "--out", t.TempDir())
+		}
+		out, _ := gangplan(t, 0, args...)
+		var result struct {
+			Answer struct {
+				Teams      []answer.TeamChange
+				Shortfalls []answer.Shortfall
+			}
+		}
+		if err := json.Unmarshal([]byte(out), &result); err != nil {
+			t.Fatal(err)
+		}
+
+		team := lists.Find(result.Answer.Teams, func(c *answer.TeamChange) bool { return c.Team == "a" })
+		if team == nil || team.WorkNotFitting == nil {
+			t.Fatalf("%s: the teams are %+v, want a share for a", c.ask, result.Answer.Teams)
+		}
+		if got := *team.WorkNotFitting; math.Abs(got-c.want) > 0.005 || team.MayFill != c.wantFill || (result.Answer.Shortfalls != nil) != (c.want > 0) {
+			t.Errorf("%s: the share is %.3f in %+v, and the team may fill more = %v, want %.3f and %v", c.ask, got, result.Answer.Shortfalls, team.MayFill, c.want, c.wantFill)
 		}
 	}
 }

@@ -42,6 +42,13 @@ type TeamChange struct {
 	// MayBeChance marks a level team whose delay has moved, but whose few jobs may have moved it by chance.
 	MayBeChance bool `json:"may_be_chance,omitempty"`
 
+	// WorkNotFitting is the share of the team's GPU-hours for which the change leaves no room. It is nil if the result has not
+	// measured the team's use.
+	WorkNotFitting *float64 `json:"work_not_fitting"`
+	// MayFill marks a team that uses most of its quota today, and gets more.
+	MayFill bool `json:"may_fill,omitempty"`
+
+	IsShort   bool `json:"-"` // its own quota leaves WorkNotFitting, and no queue or cluster that it shares with others
 	IsUnknown bool `json:"-"` // it is level only because some of its jobs were cut off
 	IsNamed   bool `json:"-"` // the change is about its quota or its jobs
 }
@@ -75,9 +82,19 @@ func (c TeamChange) DelayChange() Change {
 	return Change{Before: Wait(c.Today.JobDelaySeconds), After: Wait(c.After.JobDelaySeconds)}
 }
 
-// ByLargestChange orders teams by the jobs that finish on only one side, and then by the change of their job delay.
+// unfitShare is 0 unless the team IsShort.
+func (c TeamChange) unfitShare() float64 {
+	if !c.IsShort {
+		return 0
+	}
+	return *c.WorkNotFitting
+}
+
+// ByLargestChange orders teams by the work that no longer fits their quota, then by the jobs that finish on only one side, and then
+// by the change of their job delay.
 func ByLargestChange(a, b TeamChange) int {
-	return cmp.Or(max(b.MoreUndoneJobs, -b.MoreUndoneJobs)-max(a.MoreUndoneJobs, -a.MoreUndoneJobs), cmp.Compare(math.Abs(b.Rise()), math.Abs(a.Rise())))
+	return cmp.Or(cmp.Compare(b.unfitShare(), a.unfitShare()),
+		max(b.MoreUndoneJobs, -b.MoreUndoneJobs)-max(a.MoreUndoneJobs, -a.MoreUndoneJobs), cmp.Compare(math.Abs(b.Rise()), math.Abs(a.Rise())))
 }
 
 // onScreen returns the teams that a screen shows, or nil. It accepts nil. The long formats show all.
@@ -149,6 +166,8 @@ func (c TeamChange) cell(seconds *float64) string {
 
 func (c TeamChange) outcomeInWords() string {
 	switch {
+	case c.IsShort:
+		return "loses ≥" + leastPercent(*c.WorkNotFitting) + " of work"
 	case c.MoreUndoneJobs > 0:
 		return text.CountOf(c.MoreUndoneJobs, "more job never finishes", "more jobs never finish")
 	case c.Outcome != IsLevel:
@@ -174,6 +193,9 @@ func (t *Teams) remarks() string {
 	}
 	if t.Lacking > 0 {
 		sentences = append(sentences, fmt.Sprintf("The stored result lacks the figures of %s.", text.Count(t.Lacking, "smaller team")))
+	}
+	if slices.ContainsFunc(t.Changes, func(c TeamChange) bool { return c.WorkNotFitting != nil && *c.WorkNotFitting > 0 }) {
+		sentences = append(sentences, "The waits of the what-if hold only if the teams submit the same jobs, although those no longer fit.")
 	}
 	if slices.ContainsFunc(t.Changes, func(c TeamChange) bool { return c.MoreUndoneJobs > 0 }) {
 		sentences = append(sentences, "A team loses a job if that job never finishes, and its job delay leaves such jobs out.")

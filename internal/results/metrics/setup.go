@@ -21,6 +21,8 @@ type Setup struct {
 	RenamesTopology bool `json:"renames_topology,omitempty"`
 	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
+	// BorrowsAnyGPU says that some queue is in a cohort, and that the policy lets it take any free GPU, unlike Kueue.
+	BorrowsAnyGPU bool `json:"borrows_any_gpu,omitempty"`
 	// LacksPoolFlavors says that the policy admits jobs by a quota that spans the pools of nodes which the log shows.
 	LacksPoolFlavors bool `json:"lacks_pool_flavors,omitempty"`
 	// IsToday marks the scheduler that the cluster is known to run, among several policies without steps.

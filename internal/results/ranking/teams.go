@@ -71,6 +71,7 @@ func compareTeams(before, after *Candidate) *answer.Teams {
 		}
 		table.Changes = append(table.Changes, change)
 	}
+	fitOf(before, after).addTo(table.Changes)
 	markNamedTeams(table.Changes, before, after, is)
 
 	order := []answer.TeamOutcome{answer.Gains, answer.Loses, answer.IsLevel}

@@ -23,6 +23,9 @@ func (e *Effect) onTeams() (sentences []string) {
 	if gainer != nil {
 		sentences = append(sentences, e.onTeam(*gainer, "gains"))
 	}
+	if e.Shortfalls != nil { // the headline begins with those who lose their work
+		return sentences
+	}
 	if loser != nil {
 		return append(sentences, e.onTeam(*loser, "loses"))
 	}
@@ -61,7 +64,7 @@ func (e *Effect) teamsWith(outcome answer.TeamOutcome) []answer.TeamChange {
 func (e *Effect) tradeOfTeams() string {
 	after := e.After.Setup
 	isPlain := after.Amount(metrics.UndoneJobs) == e.Before.Setup.Amount(metrics.UndoneJobs) && after.Runs[0].Added == nil && after.Runs[0].Capped == nil
-	if e.teams == nil || !isPlain || e.leadsWithOutage() || e.changesPreemption() || e.After.P95WaitSeconds == nil || e.overloadSentence() != "" {
+	if e.teams == nil || !isPlain || e.Shortfalls != nil || e.leadsWithOutage() || e.changesPreemption() || e.After.P95WaitSeconds == nil || e.overloadSentence() != "" {
 		return ""
 	}
 
@@ -76,9 +79,22 @@ func (e *Effect) tradeOfTeams() string {
 	return fare(gaining, "gain") + ", but " + fare(losing, "lose")
 }
 
-// onTeam gives the p95 wait of the team that gains or loses most, unless the change lies elsewhere.
+// figureOfTeam returns the p95 wait of a team, or its job delay if the change lies elsewhere.
+func (e *Effect) figureOfTeam(c answer.TeamChange) (figure string, change answer.Change) {
+	before, after := c.Today.P95WaitSeconds, c.After.P95WaitSeconds
+	figure, change = "job delay", c.DelayChange()
+	if before != nil && after != nil && FarApart(*before, *after) && *after > *before == (c.Rise() > 0) {
+		figure, change = "p95 wait", answer.Change{Before: answer.Wait(before), After: answer.Wait(after)}
+	}
+	if e.After.ExpectedWait != nil { // the headline's other waits are corrected by the log's
+		figure = "simulated " + figure
+	}
+	return figure, change
+}
+
+// onTeam words the change of the team that gains or loses most.
 func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
-	name, before, after := text.OneLine(c.Team), c.Today.P95WaitSeconds, c.After.P95WaitSeconds
+	name := text.OneLine(c.Team)
 	switch {
 	case c.MoreUndoneJobs > 0:
 		return fmt.Sprintf("Team %s loses most: %s.", name, text.CountOf(c.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish"))
@@ -86,13 +102,7 @@ func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
 		return fmt.Sprintf("Team %s gains most: %s.", name, text.CountOf(-c.MoreUndoneJobs, "more of its jobs finishes", "more of its jobs finish"))
 	}
 
-	figure, change := "job delay", c.DelayChange()
-	if before != nil && after != nil && FarApart(*before, *after) && *after > *before == (c.Rise() > 0) {
-		figure, change = "p95 wait", answer.Change{Before: answer.Wait(before), After: answer.Wait(after)}
-	}
-	if e.After.ExpectedWait != nil { // the headline's other waits are corrected by the log's
-		figure = "simulated " + figure
-	}
+	figure, change := e.figureOfTeam(c)
 	if len(e.teamsWith(c.Outcome)) == 1 {
 		return fmt.Sprintf("The %s of team %s %s.", figure, name, change)
 	}

@@ -12,6 +12,32 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
+// withQuotasOfPeriod drops the changes of quotas that came after the end of --to. The quota that a team had at that end then
+// stands for today's, since a what-if on a later quota would change nothing in the period.
+func (c *cluster) withQuotasOfPeriod(f *file.File) (*file.File, error) {
+	hasHistory := slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return len(q.Earlier) > 0 })
+	if c.cut == nil || c.log == nil || !hasHistory {
+		return f, nil
+	}
+	cut, err := c.cut(f)
+	if err != nil || cut.Workload.Period.To == nil {
+		return f, err
+	}
+
+	end := cut.Workload.Period.To.Since(c.log.Start)
+	var pairs []string
+	for i, q := range f.Queues {
+		at := slices.IndexFunc(q.Earlier, func(e file.EarlierQuota) bool { return e.Until.Since(c.log.Start) >= end })
+		if at < 0 || q.Quota == nil {
+			continue
+		}
+		quota := *q.Quota
+		quota.GPU = q.Earlier[at].GPU
+		pairs = append(pairs, fmt.Sprintf("queues[%d].quota", i), file.Block(quota), fmt.Sprintf("queues[%d].earlier", i), file.BlockOrNull(q.Earlier[:at]))
+	}
+	return record.With(f, pairs...)
+}
+
 // judgeSinceLastChange serves a what-if on a quota that has changed within the log. That changes only today's quota, so the jobs
 // from before would dilute its effect. The site then gets the period since that change, in which the earlier jobs
 // still occupy the cluster. varied has the paths of any axes.

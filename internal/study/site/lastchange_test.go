@@ -117,3 +117,17 @@ func TestAWhatIfOnAChangedQuotaBeginsAtItsLastChange(t *testing.T) {
 		}
 	}
 }
+
+func TestAPeriodHasTheQuotaOfItsEnd(t *testing.T) {
+	for to, want := range map[string]int64{"9d": 16, "19d": 8} {
+		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: "a=16,a=8@10d,b=8"}, periodField+".to="+to, "queues[a].quota.gpu=4")
+		today, err := s.ResolveAsIs(s.Today())
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, whatIf := quotasOfA(t, s)
+		if got := quotas.GPUsOf(&today.Config.Queues[0]) / topology.Milli; got != want || whatIf != 4 {
+			t.Errorf("up to %s: the quota goes from %d to %d, want from %d to 4", to, got, whatIf, want)
+		}
+	}
+}

@@ -128,6 +128,9 @@ func (r judging) decide() {
 
 	// A what-if gets no verdict, only an effect. That comes last, since it names the settings that differ from the chosen ones.
 	effects, compared := r.findEffects()
+	if effects == nil {
+		effects, compared = r.findCut()
+	}
 	r.Effects, r.cited = effects, append(r.cited, compared...)
 	if effects != nil {
 		r.Effect = effects[0]

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
@@ -36,7 +37,10 @@ func (p *Plan) runBaseline(ctx context.Context, results *sweep.Sweep) error {
 	isWhatIf := (r.WhatIfAxes() != nil || changes != nil) && cell.task.variant.traits.Befalls(today)
 	sizeAxes := r.WithRole(sweep.SizeRole)
 	variesOnlySize := changes == nil && sizeAxes != nil && len(r.Except(r.Policy())) == len(sizeAxes)
-	if !isWhatIf && !variesOnlySize {
+	variesQuota := slices.ContainsFunc(p.Axes, func(a sweep.Axis) bool {
+		return slices.ContainsFunc(a.Paths, func(path string) bool { return strings.HasSuffix(path, ".quota.gpu") })
+	})
+	if !isWhatIf && !variesOnlySize && !variesQuota {
 		return nil
 	}
 
@@ -56,6 +60,14 @@ func (p *Plan) runBaseline(ctx context.Context, results *sweep.Sweep) error {
 	baseline, err := study.RunBaseline(ctx, today, harshest.Runs)
 	if err != nil || baseline == nil {
 		return err
+	}
+
+	// A choice among quotas needs today's cluster only to say that some of them are too small for today's work.
+	cutsWork := func(s *sweep.Setup) bool {
+		return ranking.UnfitGPUs(&ranking.Candidate{Runs: baseline.Runs}, &s.Candidate) > 0
+	}
+	if !isWhatIf && !variesOnlySize && !slices.ContainsFunc(r.Setups, cutsWork) {
+		return nil
 	}
 	baseline.Changes = changes
 	results.Baseline = &sweep.Baseline{Baseline: *baseline, IsOfWhatIf: isWhatIf, Values: values}
