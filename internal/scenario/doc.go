@@ -26,6 +26,7 @@
 // Begin with resolve.go and scenario.go.
 //
 //   - Identity: hash.go lists the inputs of a run, and canonical.go encodes them. upgrade.go knows earlier hashes.
+//     outline.go tells a what-if from today's cluster.
 //   - Notes: facts.go words what the file says is inferred, guessed or not modelled. formerdefaults.go tells an
 //     upgraded scenario what it lacks.
 //   - Policies: policies.go resolves them, and today.go chooses the one that the cluster runs. ownpolicy.go serves

@@ -105,7 +105,10 @@ func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sente
 		return nil
 	}
 	if narrow.Flows > 0 {
-		gain := fmt.Sprintf("If your network is ordinary Ethernet, topology does better still: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays))
+		gain := fmt.Sprintf("If your network is ordinary Ethernet, topology does better still: with topology, %s.", delaysClause(narrow.Delays))
+		if where != "" { // the headline may quote another point, with shorter delays than these
+			gain = fmt.Sprintf("If your network is ordinary Ethernet, topology is the best choice %s: with topology, %s.", where, delaysClause(narrow.Delays))
+		}
 		return append(answer.Reservation.Of(gain, "You have not stated your network, so gangplan does not recommend topology yet."),
 			answer.Remedy.Of(fmt.Sprintf("To state that network, give --set fabric.flows=%d.", narrow.Flows))...)
 	}

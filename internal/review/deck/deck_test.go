@@ -115,12 +115,10 @@ func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
 
 func TestTheStepsOfAWhatIfNameIt(t *testing.T) {
 	r := resultWithRows("plan", 2, "packing", "borrowing")
-	if words := (Review{r}).steps().Words; words != "" {
-		t.Errorf("today's steps have the condition %q", words)
-	}
+	today := (Review{r}).steps().Title
 	r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"}
-	if words := (Review{r}).steps().Words; !strings.Contains(words, "twice the demand") {
-		t.Errorf("the steps have the condition %q", words)
+	if got, want := (Review{r}).steps().Title, "Given twice the demand, "+strings.ToLower(today); got != want {
+		t.Errorf("title = %q, want %q", got, want)
 	}
 }
 

@@ -353,7 +353,7 @@ workload:
     slurm: {reservation: course, nice: -5, switches: 1, switchesWait: 5m, segment: 2, exclusive: true, requeue: false}
   rules:
   - {when: {user: ann, account: lab, partition: short, qos: low}, set: {priority: 1}}
-  - {when: {class: {partition: short, constraints: nvlink, gpuType: h100}}, set: {priority: 2}}
+  - {when: {class: {partition: short, constraints: nvlink, gpuType: h100}}, set: {priority: 2}, generated: true}
 ---
 cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
 reference: {gpuModel: a100}

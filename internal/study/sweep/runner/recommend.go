@@ -42,7 +42,7 @@ func (p *Plan) recommend(ctx context.Context, results *sweep.Sweep, parallel int
 		return nil, nil, nil
 	}
 
-	if s.Racks.IsUnfounded && results.VariesUplinks() { // its cells show what each ratio gives, so the guess counts as stated
+	if s.Racks.IsUnfounded && statesUplinks(results, s) {
 		s, err = steps.WithUplinks(s, s.Racks.Oversubscription)
 		if err != nil {
 			return nil, nil, err

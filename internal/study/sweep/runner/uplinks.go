@@ -53,10 +53,16 @@ func mayAddRacks(a matrix.Axis) bool {
 	return !countsNodes && slices.ContainsFunc(a.Paths, matrix.MayResize)
 }
 
+// statesUplinks reports whether the guess about today's uplinks counts as stated, because the cells show what each ratio gives.
+// Guessed flows stay a guess, since all those cells have them.
+func statesUplinks(results *sweep.Sweep, today *scenario.Scenario) bool {
+	return results.VariesUplinks() && !today.Racks.HasGuessedFlows
+}
+
 // checkUplinks fills NeedsUplinks, if the answer would advise topology among the policies. It compares them once, at today's size.
 func (p *Plan) checkUplinks(ctx context.Context, results *sweep.Sweep) (err error) {
 	today := p.todaysScenario()
-	if today == nil || results.VariesUplinks() || results.Axis(file.FlowsField.String()) >= 0 {
+	if today == nil || statesUplinks(results, today) || results.Axis(file.FlowsField.String()) >= 0 {
 		return nil
 	}
 	listed := *today
