@@ -70,8 +70,8 @@ func TestANewServiceIsAWhatIfOfEveryLaterCommand(t *testing.T) {
 		MoreNodes *metrics.MoreNodes `json:"more_nodes"`
 	}
 	text, _ = gangplan(t, exitOK, "advise", "today", "-o", "json")
-	if err := json.Unmarshal([]byte(text), &advice); err != nil || advice.MoreNodes == nil || advice.MoreNodes.RealP95 != nil {
-		t.Errorf("more nodes = %+v with the error %v, want some without a wait that the log corrects", advice.MoreNodes, err)
+	if err := json.Unmarshal([]byte(text), &advice); err != nil || advice.MoreNodes == nil || advice.MoreNodes.RealP95 != nil || advice.MoreNodes.P95WaitSeconds == nil {
+		t.Errorf("more nodes = %+v with the error %v, want some with a p95 wait that the log does not correct", advice.MoreNodes, err)
 	}
 }
 

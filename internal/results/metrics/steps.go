@@ -102,7 +102,8 @@ type MoreNodes struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
 
-	BusyShare float64 `json:"busy_share,omitempty"` // 0 if not measured
+	BusyShare      float64  `json:"busy_share,omitempty"`       // 0 if not measured
+	P95WaitSeconds *float64 `json:"p95_wait_seconds,omitempty"` // simulated; nil if not measured
 
 	// CannotTell is a clause on why the log supports no purchase, or "". No answer names the gain then.
 	CannotTell string `json:"cannot_tell_because,omitempty"`

@@ -35,6 +35,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	more.GrowsQuotas = HasQuotas(today.Scenario)
 	more.WorkDelaySeconds = larger.delays().WorkSeconds
 	more.JobDelaySeconds = larger.delays().JobSeconds
+	more.P95WaitSeconds = ranking.SideOf("", new(larger.as(""))).P95WaitSeconds
 	more.BusyShare = larger.value("window.utilisation")
 
 	refusal, err := size.RefusalOfGain(c.search.ctx, study.EvaluatorOf(today.Scenario), today.Policies[0].Label, c.search.AcceptLoad)
