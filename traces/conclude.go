@@ -65,6 +65,9 @@ func (r *reading) conclude(src *tableread.Source) error {
 			r.forgetRenaming(f)
 		}
 	}
+	if tenant, isBound := r.bound["tenant"]; isBound && tenant.column >= 0 && tenant.column < len(r.header) {
+		r.trace.hasTeamColumn = strings.EqualFold(strings.TrimSpace(r.header[tenant.column]), "team")
+	}
 	if r.hasNamespaceAsTenant {
 		r.assume(notice.NamespaceIsTenant, "the teams are the namespaces; --columns tenant=COLUMN names others")
 	}

@@ -44,6 +44,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Expected:       s.Expected,
 		Drawn:          s.Drawn,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
+		EndsJobsEarly:  slices.ContainsFunc(s.Parsed().Workload.Rules, func(r file.Rule) bool { return r.Set.MaxDuration != 0 }),
 		Preemption:     preemptionOf(s),
 		QuotaChange:    s.QuotaChange,
 		QuotaSurplus:   s.QuotaSurplus(),

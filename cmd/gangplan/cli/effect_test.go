@@ -95,6 +95,27 @@ func TestEveryWayToAskHasTheSameShareOfWork(t *testing.T) {
 	}
 }
 
+func TestAColumnThatIsTitledTeamHasTheTeams(t *testing.T) {
+	for title, want := range map[string]int{"team": 10, "user": 2} {
+		log := "submit_hours,duration_hours,gpus,queue," + title + "\n"
+		for i := range 40 {
+			log += fmt.Sprintf("%d,3,8,q%d,n%d\n", i, i%2, i%10)
+		}
+		path := filepath.Join(t.TempDir(), "log.csv")
+		if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		out, _ := gangplan(t, 0, "run", path, "--nodes", "4x8", "--policy", "backfill", "--quotas", "none", "--replays", "1", "--set", "demand=2", "-o", "json")
+		var result struct {
+			Answer struct{ Teams []answer.TeamChange }
+		}
+		if err := json.Unmarshal([]byte(out), &result); err != nil || len(result.Answer.Teams) != want {
+			t.Errorf("a column %s gives %d teams (%v), want %d", title, len(result.Answer.Teams), err, want)
+		}
+	}
+}
+
 func TestAnAxisCanCompleteTheFailuresOfSet(t *testing.T) {
 	const repair, uptimes = "failures.meanRepair=1d", "failures.meanUptime=200d,50d"
 	for _, c := range []struct{ set, wantAxes []string }{

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // MostTeams is the number of teams that a brief and the opening of a page show.
@@ -26,7 +27,16 @@ type Teams struct {
 	// Caption says which rows of a sweep the table compares. It may be "".
 	Caption string
 
+	// Missed has the teams that today's replay matches poorly, the largest first.
+	Missed []MissedTeam
+
 	ofAll string // a sentence on all teams, if a screen shows only some
+}
+
+// A MissedTeam has the mean waits of a team in the log and in today's replay.
+type MissedTeam struct {
+	Team string
+	metrics.WaitPair
 }
 
 // A TeamChange has the figures of one team today and after a change, as means over the replays.
@@ -39,7 +49,9 @@ type TeamChange struct {
 
 	// MoreUndoneJobs counts the further jobs that never finish. It is negative if more jobs finish.
 	MoreUndoneJobs int `json:"more_undone_jobs,omitempty"`
-	// MayBeChance marks a level team whose delay has moved, but whose few jobs may have moved it by chance.
+	// EndsJobsEarly says that a limit on run times cuts off some of the team's work.
+	EndsJobsEarly bool `json:"ends_jobs_early,omitempty"`
+	// MayBeChance marks a level team whose delay has moved, but by no more than its replays or its few jobs differ.
 	MayBeChance bool `json:"may_be_chance,omitempty"`
 
 	// WorkNotFitting is the share of the team's GPU-hours for which the change leaves no room. It is nil if the result has not
@@ -48,6 +60,7 @@ type TeamChange struct {
 	// MayFill marks a team that uses most of its quota today, and gets more.
 	MayFill bool `json:"may_fill,omitempty"`
 
+	MayLose   bool `json:"-"` // its delay more than doubles, but that MayBeChance
 	IsShort   bool `json:"-"` // its own quota leaves WorkNotFitting, and no queue or cluster that it shares with others
 	IsUnknown bool `json:"-"` // it is level only because some of its jobs were cut off
 	IsNamed   bool `json:"-"` // the change is about its quota or its jobs
@@ -139,7 +152,31 @@ func (t *Teams) tally() string {
 		return sentences
 	}
 	return sentences + fmt.Sprintf(" The job delay also falls for %s and rises for %s, but for each of them that may be chance.",
-		text.Count(falling, "small team"), text.Count(rising, "small team"))
+		text.Count(falling, "team"), text.Count(rising, "team"))
+}
+
+// OnPossibleLoss is a sentence on the team that MayLose most. It is "" if there is none.
+func (t *Teams) OnPossibleLoss() string {
+	c := lists.Find(t.Changes, func(c *TeamChange) bool { return c.MayLose })
+	if c == nil {
+		return ""
+	}
+	return fmt.Sprintf("The job delay of team %s %s, but that may be chance.", text.OneLine(c.Team), c.DelayChange())
+}
+
+// missedClauses name the Missed teams for the line Match. It accepts nil.
+func (t *Teams) missedClauses() []string {
+	if t == nil || t.Missed == nil {
+		return nil
+	}
+	first := t.Missed[0]
+	clauses := []string{fmt.Sprintf("the figures of team %s are less sure, because its mean wait is %s in your log, and %s in the replay",
+		text.OneLine(first.Team), tableprint.Rounded(first.RecordedSeconds), tableprint.Rounded(first.ReplaySeconds))}
+	if others := t.Missed[1:]; len(others) > 0 {
+		names := lists.Map(others, func(m MissedTeam) string { return text.OneLine(m.Team) })
+		clauses = append(clauses, "the replay also misses the mean wait of "+text.Few(names, MostTeams))
+	}
+	return clauses
 }
 
 // Grid writes the table as text.
@@ -170,6 +207,8 @@ func (c TeamChange) outcomeInWords() string {
 		return "loses ≥" + leastPercent(*c.WorkNotFitting) + " of work"
 	case c.MoreUndoneJobs > 0:
 		return text.CountOf(c.MoreUndoneJobs, "more job never finishes", "more jobs never finish")
+	case c.EndsJobsEarly:
+		return "jobs end early"
 	case c.Outcome != IsLevel:
 		return string(c.Outcome)
 	case c.IsUnknown:

@@ -68,6 +68,8 @@ type Setup struct {
 	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.
 	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
+	// EndsJobsEarly says that a rule ends jobs for good at a maxDuration.
+	EndsJobsEarly bool `json:"ends_jobs_early,omitempty"`
 	// Preemption is "on" if a higher tier evicts a lower one, and "off" if a what-if has ended all preemption.
 	Preemption string `json:"preemption,omitempty"`
 	// Estimates is nil unless the policy can plan with either time limits or true run times.

@@ -3,6 +3,7 @@ package metrics
 import (
 	"cmp"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -14,7 +15,7 @@ import (
 // since a platform lead gives quota to queues and not to people. Only the log's own jobs decide that, so that both sides of a
 // what-if have the same teams. An added job of a tenant that the log lacks is in a new team of that name.
 func TeamsOfJobs(c *sim.Config) (teamOf func(job int) string, areSeveral bool) {
-	var own owners
+	own := owners{areTeams: hardware.Of(c).TenantsAreTeams}
 	isAdded := addedIn(c)
 	if isAdded == nil {
 		for job := range c.DistinctTemplates() {
@@ -46,6 +47,7 @@ type owners struct {
 	tenants, queues map[string]bool
 	pairs           map[[2]string]bool // a tenant and a queue that it uses
 
+	areTeams    bool // the log calls the tenants so
 	hasUsers    bool // some job names its user
 	hasAccounts bool // some job has a tenant that is not its user
 }
@@ -60,12 +62,12 @@ func (o *owners) add(j *workloads.Job) {
 }
 
 // teamsAreQueues is false for teams that each use several queues, such as one for production and one for tests. If the log does
-// not say whether its tenants are users, they count as users only if most keep to one queue.
+// not say whether its tenants are users, they count as users only if most keep to one queue, or to a few of many.
 func (o *owners) teamsAreQueues() bool {
 	if len(o.tenants) <= 1 {
 		return o.tenants[""]
 	}
 	areMany := len(o.tenants) > mostTeams && len(o.tenants) >= 2*len(o.queues)
-	keepToOneQueue := 2*len(o.pairs) <= 3*len(o.tenants)
-	return len(o.queues) > 1 && areMany && !o.hasAccounts && (o.hasUsers || keepToOneQueue)
+	keepToFewQueues := 2*len(o.pairs) <= 3*len(o.tenants) || 4*len(o.pairs) <= len(o.tenants)*len(o.queues)
+	return len(o.queues) > 1 && areMany && !o.areTeams && !o.hasAccounts && (o.hasUsers || keepToFewQueues)
 }

@@ -40,6 +40,9 @@ func TestWhenTheTeamsAreTheQueues(t *testing.T) {
 		"users with every queue": {func(i int) workloads.Job {
 			return workloads.Job{Tenant: name("u", i%20), User: name("u", i%20), Queue: name("q", i%3)}
 		}, "q1"},
+		"tenants with two of ten queues": {func(i int) workloads.Job {
+			return workloads.Job{Tenant: name("u", i%30), Queue: name("q", (i+i/30)%10)}
+		}, "q3"},
 		"accounts": {func(i int) workloads.Job {
 			return workloads.Job{Tenant: name("a", i%30), User: name("u", i), Queue: name("q", i%3)}
 		}, "a13"},

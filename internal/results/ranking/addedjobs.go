@@ -195,12 +195,17 @@ func (e *Effect) startClause(job *answer.JobStart) string {
 		return fmt.Sprintf("the job %s never starts", name)
 	}
 
+	if *job.WaitSeconds < leastSeconds {
+		return fmt.Sprintf("the job %s starts at once", name)
+	}
+
+	// A single wait is often off by half, so only the JSON has the minute.
 	wait := tableprint.Rounded(*job.WaitSeconds)
 	if job.Start == nil {
-		return fmt.Sprintf("the job %s waits %s, and starts %s into the log", name, wait, tableprint.Duration(*job.StartSeconds))
+		return fmt.Sprintf("the job %s waits about %s, and starts about %s into the log", name, wait, tableprint.Rounded(*job.StartSeconds))
 	}
 	start, _ := time.Parse(time.RFC3339, *job.Start) // jobStart has written it
-	return fmt.Sprintf("the job %s waits %s, and starts on %s at %s", name, wait, start.Format(time.DateOnly), start.Format("15:04"))
+	return fmt.Sprintf("the job %s waits about %s, and starts on %s", name, wait, start.Format(time.DateOnly))
 }
 
 // outsideLog returns the whole headline for added jobs at a time at which the log has no others. job is nil if there are several.

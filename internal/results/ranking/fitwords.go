@@ -71,7 +71,7 @@ func (f *fit) addTo(changes []answer.TeamChange) {
 		c.WorkNotFitting, c.IsShort = new(f.shares[c.Team]), f.isShort(c.Team)
 		c.MayFill = slices.ContainsFunc(f.mayFill, func(t busyTeam) bool { return t.name == c.Team })
 		if c.IsShort {
-			c.Outcome, c.MayBeChance, c.IsUnknown = answer.Loses, false, false
+			c.Outcome, c.MayBeChance, c.MayLose, c.IsUnknown = answer.Loses, false, false, false
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -21,6 +22,7 @@ type Loss struct {
 	AgainstValue float64 `json:"against_value"`
 
 	label, against string // the words for the group, and for the other candidate with its preposition
+	isTenant       bool   // the log has the group as a tenant, even if it is a single user
 }
 
 // groupMeasures holds the measures of one group, by seed.
@@ -73,30 +75,56 @@ func (f *Finding) findLosses() {
 		keys[c], measures[c] = c.groups()
 	}
 	for _, c := range f.best {
+		tables := map[*Candidate]*answer.Teams{} // against each other candidate
 		var losses []Loss
 		for _, key := range keys[c] {
 			var worst *Loss
 			for _, other := range f.all {
 				loss := lossAgainst(measures[c][key], measures[other][key])
+				if loss != nil && loss.Metric == metrics.JobDelay && (key.Kind == metrics.ByQueue || key.Kind == metrics.ByTenant) {
+					if _, isCompared := tables[other]; !isCompared {
+						tables[other] = compareTeams(other, c)
+					}
+					if isSpared(key.Name, tables[other]) {
+						continue
+					}
+				}
 				if loss != nil && (worst == nil || byLoss(*loss, *worst) < 0) {
 					loss.Under, loss.Against, loss.Kind, loss.Name = c.key(), other.key(), key.Kind, key.Name
 					loss.against = other.under()
 					worst = loss
 				}
 			}
-			if worst != nil {
-				losses = append(losses, *worst)
+			if worst == nil {
+				continue
 			}
+			if worst.isTenant = key.Kind == metrics.ByTenant; worst.isTenant && tenantsAreUsers(c.Runs[0]) {
+				worst.Kind, worst.label = metrics.ByUser, (&metrics.Group{Kind: metrics.ByUser, Name: key.Name}).Label()
+			}
+			losses = append(losses, *worst)
 		}
 		slices.SortStableFunc(losses, byLoss)
 		f.Losses = append(f.Losses, losses...)
 	}
 }
 
+// isSpared reports whether a table of teams, which may be nil, has a team that does not lose. That table alone decides who of
+// the teams loses, so that no caveat contradicts it.
+func isSpared(team string, table *answer.Teams) bool {
+	return table != nil && slices.ContainsFunc(table.Changes, func(c answer.TeamChange) bool { return c.Team == team && c.Outcome != answer.Loses })
+}
+
+// tenantsAreUsers reports whether the teams of a run are its queues, and so none is a tenant of the log.
+func tenantsAreUsers(r *metrics.Run) bool {
+	return slices.ContainsFunc(r.Teams, func(t metrics.Team) bool {
+		return t.Name != "" && r.Group(metrics.ByTenant, t.Name) == nil && r.Group(metrics.ByQueue, t.Name) != nil
+	})
+}
+
 // Losses lists the groups that fare worse under one candidate than under another, the largest first. It leaves out the users,
 // because a recommendation is chosen by these losses.
 func Losses(under, against *Candidate) []Loss {
-	return slices.DeleteFunc(LossesWithUsers(under, against), func(l Loss) bool { return l.Kind == metrics.ByUser })
+	return slices.DeleteFunc(LossesWithUsers(under, against), func(l Loss) bool { return l.Kind == metrics.ByUser && !l.isTenant })
 }
 
 // LossesWithUsers is Losses for a caveat.

@@ -53,21 +53,26 @@ func compareTeams(before, after *Candidate) *answer.Teams {
 		a, b := was.means[name], is.means[name]
 		change := answer.TeamChange{Team: name, Jobs: a.Jobs, Outcome: answer.IsLevel, Today: teamFigures(a), After: teamFigures(b)}
 		change.MoreUndoneJobs = furtherJobs(b.UndoneJobs - a.UndoneJobs)
+		change.EndsJobsEarly = after.setup().EndsJobsEarly && submittedBy(name, after) < submittedBy(name, before)
 
-		// The job delay leaves out the jobs that never finish, so it may even fall when there are more of them.
+		// The job delay leaves out the work that is never done, so it may even fall when there is more of that.
 		switch {
-		case change.MoreUndoneJobs > 0:
+		case change.MoreUndoneJobs > 0, change.EndsJobsEarly:
 			change.Outcome = answer.Loses
 		case change.MoreUndoneJobs < 0:
 			change.Outcome = answer.Gains
 		case a.JobDelay == nil || b.JobDelay == nil:
 			change.IsUnknown = a.UndoneJobs == 0
 		default:
-			lower := LowerDelayOfTeam(was.candidate(name), is.candidate(name), len(compared))
-			change.MayBeChance = lower != Neither && before.Runs[0].Log != nil && mayBeCoincidence(a, b, len(compared))
-			if !change.MayBeChance {
+			today, changed := was.candidate(name), is.candidate(name)
+			lower := LowerDelayOfTeam(today, changed, len(compared))
+			if lower != Neither && (before.Runs[0].Log == nil || !mayBeCoincidence(a, b, len(compared))) {
 				change.Outcome = outcomeIfLower[lower]
+				break
 			}
+			moved, _ := lowerDelay(metrics.JobDelay, today, changed)
+			isTwofold := DifferTwofold(*a.JobDelay, *b.JobDelay)
+			change.MayBeChance, change.MayLose = moved != Neither || isTwofold, isTwofold && change.Rise() > 0
 		}
 		table.Changes = append(table.Changes, change)
 	}
@@ -79,6 +84,36 @@ func compareTeams(before, after *Candidate) *answer.Teams {
 		return cmp.Or(slices.Index(order, a.Outcome)-slices.Index(order, b.Outcome), answer.ByLargestChange(a, b))
 	})
 	return table
+}
+
+// submittedBy returns the GPU-hours of a team's jobs, or 0 if they were not measured.
+func submittedBy(team string, c *Candidate) (gpuHours float64) {
+	if room := c.Runs[0].Room; room != nil {
+		for _, u := range room.Uses {
+			if u.Team == team {
+				gpuHours += u.SubmittedGPUHours
+			}
+		}
+	}
+	return gpuHours
+}
+
+// missedTeams returns the teams whose mean wait in today's replay is far from that in the log. On made-up sites, about half of
+// the changes of such teams were wrong, against a quarter elsewhere. check may be nil.
+func missedTeams(today *Candidate, check *metrics.LogCheck) (missed []answer.MissedTeam) {
+	const mostFactor, slackSeconds = 1.6, 600 // the slack keeps waits of a few minutes from counting
+	if check == nil {
+		return nil
+	}
+	teams := teamsIn(today)
+	for _, name := range teams.names {
+		recorded, isLogged := check.MeanByTeam[name]
+		replayed := teams.means[name].MeanWait
+		if isLogged && replayed != nil && max(recorded, *replayed)+slackSeconds > mostFactor*(min(recorded, *replayed)+slackSeconds) {
+			missed = append(missed, answer.MissedTeam{Team: name, WaitPair: metrics.WaitPair{RecordedSeconds: recorded, ReplaySeconds: *replayed}})
+		}
+	}
+	return missed
 }
 
 var outcomeIfLower = map[Side]answer.TeamOutcome{A: answer.Loses, B: answer.Gains, Neither: answer.IsLevel}
@@ -188,7 +223,7 @@ func teamLosses(teams *answer.Teams) []TeamLoss {
 		return nil
 	}
 	losers := lists.Filter(teams.Changes, func(c answer.TeamChange) bool {
-		return c.Today.JobDelaySeconds != nil && (c.MoreUndoneJobs > 0 || c.Rise() > leastSeconds)
+		return c.Today.JobDelaySeconds != nil && c.Outcome == answer.Loses
 	})
 	slices.SortStableFunc(losers, func(a, b answer.TeamChange) int {
 		return cmp.Or(cmp.Compare(max(0, b.MoreUndoneJobs), max(0, a.MoreUndoneJobs)), cmp.Compare(b.Rise(), a.Rise()))

@@ -138,3 +138,75 @@ func TestNoRowIsBestThatOnlyTheOtherJobsPrefer(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeThatTheReplaysLeaveOpenMayBeChance(t *testing.T) {
+	steady := replayedTeam("other", 100, 10, 1000, 1000)
+	for name, c := range map[string]struct {
+		after []float64
+		want  bool
+	}{
+		"a fivefold mean":         {[]float64{1500, 2000, 19_000}, true},
+		"ranges that lie apart":   {[]float64{2100, 2400, 3000}, true},
+		"ranges that overlap":     {[]float64{1200, 1900, 2300}, false},
+		"a change that is steady": {[]float64{9000, 9100, 9200}, false},
+	} {
+		e := effectOnTeams([]metrics.Team{replayedTeam("a", 100, 10, 1000, 1500, 2000), steady}, []metrics.Team{replayedTeam("a", 100, 10, c.after...), steady})
+		team := lists.Find(e.teams.Changes, func(c *answer.TeamChange) bool { return c.Team == "a" })
+		if team.MayBeChance != c.want || (len(e.Losers) > 0) != (team.Outcome == answer.Loses) {
+			t.Errorf("%s: the team is %+v and the losers are %v, want chance = %v, and the losers of the table", name, team, e.Losers, c.want)
+		}
+	}
+}
+
+func TestTheCaveatsHaveTheLosersOfTheTable(t *testing.T) {
+	side := func(clear, doubtful []float64) *Candidate {
+		c := measuredAs("gang", 0, nil)
+		run := c.Runs[0]
+		run.Teams = []metrics.Team{replayedTeam("clear", 100, 10, clear...), replayedTeam("doubtful", 100, 10, doubtful...)}
+		for _, team := range run.Teams {
+			delay := metrics.Values{{Name: metrics.JobDelay, Number: *team.JobDelay}}
+			run.Groups = append(run.Groups, metrics.Group{Kind: metrics.ByQueue, Name: team.Name, Metrics: delay},
+				metrics.Group{Kind: metrics.ByTenant, Name: "of " + team.Name, Metrics: delay})
+		}
+		return &c
+	}
+	losses := Losses(side([]float64{9000, 9000}, []float64{100, 3000}), side([]float64{100, 100}, []float64{100, 200}))
+	got := lists.Map(losses, func(l Loss) string { return string(l.Kind) + " " + l.Name })
+	if want := []string{"queue clear", "user of clear", "user of doubtful"}; !slices.Equal(got, want) {
+		t.Errorf("losers = %v, want %v", got, want)
+	}
+}
+
+func TestATeamLosesIfItsJobsEndEarly(t *testing.T) {
+	for _, hasLimit := range []bool{true, false} {
+		today := roomySite{gpus: 100, uses: []float64{50, 30}}.candidate()
+		after := roomySite{gpus: 100, uses: []float64{45, 30}, setup: metrics.Setup{EndsJobsEarly: hasLimit}}.candidate()
+		after.Runs[0].Room.Uses[0].SubmittedGPUHours *= 0.9
+		if losers := NewEffect("less", today, after).Losers; len(losers) != stats.OneIf(hasLimit) {
+			t.Errorf("with a limit = %v, the losers are %v, want team a only under a limit", hasLimit, losers)
+		}
+	}
+}
+
+func TestTheTeamsThatAReplayMisses(t *testing.T) {
+	today := measuredAs("gang", 0, nil)
+	today.Runs[0].Teams = []metrics.Team{{Name: "close", MeanWait: new(4000.0)}, {Name: "far", MeanWait: new(9000.0)}, {Name: "short", MeanWait: new(200.0)}}
+	check := &metrics.LogCheck{LogHistory: metrics.LogHistory{MeanByTeam: map[string]float64{"close": 3000, "far": 3000, "short": 10}}}
+	if got := missedTeams(&today, check); len(got) != 1 || got[0].Team != "far" {
+		t.Errorf("missed teams = %+v, want only far", got)
+	}
+}
+
+func TestAWhatIfNamesNoQuotaThatStandsForTheCluster(t *testing.T) {
+	side := func(quota, gpus float64) *Candidate {
+		c := roomySite{gpus: gpus}.candidate()
+		c.Runs[0].Metrics = metrics.Values{{Name: "window.seconds", Number: 3600}}
+		c.Runs[0].Groups = []metrics.Group{{Kind: metrics.ByQueue, Name: "a", Metrics: metrics.Values{{Name: metrics.QuotaGPUHours, Number: quota}}}}
+		return c
+	}
+	for quota, want := range map[float64]int{120: 0, 64: 1} {
+		if got := NewEffect("less", side(136, 136), side(quota, 120)).onQuotas(); len(got) != want {
+			t.Errorf("a quota of %v: the sentences are %v, want %d", quota, got, want)
+		}
+	}
+}

@@ -34,18 +34,16 @@ func (e *Effect) onTeams() (sentences []string) {
 	isUnknown := slices.ContainsFunc(changes, func(c answer.TeamChange) bool { return c.IsUnknown })
 	doubtful := lists.Filter(changes, func(c answer.TeamChange) bool { return c.MayBeChance })
 	rising := lists.Filter(doubtful, func(c answer.TeamChange) bool { return c.Rise() > 0 })
-	mayLose := lists.Find(changes, func(c *answer.TeamChange) bool {
-		return c.MayBeChance && c.Rise() > 0 && DifferTwofold(*c.Today.JobDelaySeconds, *c.After.JobDelaySeconds)
-	})
+	mayLose := e.teams.OnPossibleLoss()
+	hidesCutWork := e.After.Setup.setup().EndsJobsEarly && submittedBy(changes[0].Team, e.After.Setup) == 0
 	switch {
-	case isUnknown, e.changesPreemption(), e.topTierLoses():
+	case isUnknown, hidesCutWork, e.changesPreemption(), e.topTierLoses():
 		return sentences
 	case len(rising) > answer.MostTeams:
-		return append(sentences, fmt.Sprintf("The job delay rises for %s and falls for %d, but none of them has enough jobs to rule out chance.",
+		return append(sentences, fmt.Sprintf("The job delay rises for %s and falls for %d, but for each of them that may be chance.",
 			text.Count(len(rising), "team"), len(doubtful)-len(rising)))
-	case mayLose != nil:
-		return append(sentences, fmt.Sprintf("The job delay of team %s %s, but with its %s that may be chance.",
-			text.OneLine(mayLose.Team), mayLose.DelayChange(), text.Count(mayLose.Jobs, "job")))
+	case mayLose != "":
+		return append(sentences, mayLose)
 	case e.teams.Lacking > 0:
 		return append(sentences, fmt.Sprintf("None of the %d largest teams clearly loses.", len(changes)))
 	case gainer != nil:
@@ -98,6 +96,10 @@ func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
 	switch {
 	case c.MoreUndoneJobs > 0:
 		return fmt.Sprintf("Team %s loses most: %s.", name, text.CountOf(c.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish"))
+	case c.EndsJobsEarly:
+		ended := lists.Filter(e.teams.Changes, func(c answer.TeamChange) bool { return c.EndsJobsEarly })
+		names := text.Few(lists.Map(ended, func(c answer.TeamChange) string { return text.OneLine(c.Team) }), shownNames)
+		return fmt.Sprintf(text.Plural(len(ended), "Team %s loses, because some of its jobs end early.", "Teams %s lose, because some of their jobs end early."), names)
 	case c.MoreUndoneJobs < 0:
 		return fmt.Sprintf("Team %s gains most: %s.", name, text.CountOf(-c.MoreUndoneJobs, "more of its jobs finishes", "more of its jobs finish"))
 	}

@@ -48,7 +48,7 @@ func (r Result) teamsLackWhatIf() bool { return r.Plan != nil && r.Plan.WhatIf !
 
 // teamNoun is the word for one of the teams of a simulation.
 func (r Result) teamNoun() string {
-	if r.LookBack != nil && r.LookBack.TenantsAreUsers {
+	if r.LookBack != nil && r.LookBack.HasRowsOfUsers {
 		return "user"
 	}
 	return "team"
@@ -195,6 +195,12 @@ func outcomeOf(c answer.TeamChange) string {
 	switch {
 	case c.MoreUndoneJobs > 0:
 		return text.CountOf(c.MoreUndoneJobs, "job never finishes", "jobs never finish")
+	case c.IsShort:
+		return "loses work"
+	case c.EndsJobsEarly:
+		return "jobs end early"
+	case c.MayBeChance:
+		return "may be chance"
 	case c.Outcome == answer.IsLevel:
 		return "no clear change"
 	}

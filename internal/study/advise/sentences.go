@@ -110,7 +110,7 @@ func (a *Answer) changeSentences() []string {
 		for _, r := range c.Risks {
 			parts = append(parts, r.Text)
 		}
-		groups := slices.DeleteFunc(slices.Clone(c.Losers), func(l Loser) bool { return l.Kind == metrics.ByTenant })
+		groups := slices.DeleteFunc(slices.Clone(c.Losers), func(l Loser) bool { return l.Kind == metrics.ByTenant || l.Kind == metrics.ByUser })
 		if len(a.Changes) > 1 && len(groups) > 0 {
 			parts = append(parts, "This step raises the job delay of "+losersText(groups)+".")
 		}
