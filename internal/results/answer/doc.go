@@ -6,7 +6,7 @@
 //
 // # Files
 //
-//   - The value: answer.go, brief.go, sentence.go, statement.go, table.go, grid.go and teams.go. stored.go has the part that a result stores.
+//   - The value: answer.go, brief.go, sentence.go, statement.go, table.go, grid.go, teams.go and shortfall.go. stored.go has the part that a result stores.
 //   - Arranging it: lead.go decides what the reader sees first, caveats.go which notes follow, and omission.go what a brief
 //     leaves out. screen.go puts those in order for a terminal and a page alike, and slide.go for a slide. told.go keeps a
 //     long format from repeating the screen.

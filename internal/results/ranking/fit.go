@@ -33,7 +33,7 @@ type busyTeam struct {
 	share float64
 }
 
-// fitOf returns nil if a side has not measured its room, as a result of an earlier release has not.
+// fitOf returns nil if a side has not measured its room.
 func fitOf(before, after *Candidate) *fit {
 	if len(before.Runs) == 0 || len(after.Runs) == 0 || before.Runs[0].Room == nil || after.Runs[0].Room == nil {
 		return nil
