@@ -60,6 +60,7 @@ const (
 	FactOverfilledCluster FactCode = "overfilled-cluster"  // likewise, for a site without quotas
 	FactSinceQuotaChange  FactCode = "since-quota-change"  // its field names a queue, and its value is when that got today's quota
 	FactRecentQuotaChange FactCode = "recent-quota-change" // likewise, with the time that the log has after that
+	FactLaterQuotas       FactCode = "later-quotas"        // its value names the quotas that began after the log
 	FactSharedRetries     FactCode = "shared-retries"      // the queues that have no cohort get one in which they cannot borrow
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
@@ -148,6 +149,8 @@ var factNotes = map[FactCode]Note{
 	FactSinceQuotaChange: Warning(WhatIfTerms, "the quota of "+field+" last changed on "+value+", so the what-if begins then, and the figures are those of the later jobs"),
 	FactRecentQuotaChange: Doubt("recent-quota-change", "the time is too short to judge another quota for "+field+": its quota last changed "+value).
 		WithRemedy(". ", "Use a log with a week or more after that change"),
+	FactLaterQuotas: Doubt("later-quotas", "these figures leave out the quotas that began only after the log ended, which are those of "+value).
+		WithRemedy(". ", "To try such a quota on the logged jobs, give --set quota.NAME=GPUS"),
 	FactSharedRetries: Assumption("shared-retries", "the queues share a cohort in which they cannot borrow, so Kueue retries a job that found no nodes when any team's job ends").
 		WithRemedy("; ", "if your queues have no cohort, give their manifests or a dump"),
 	FactPastEvents: Warning(WhatIfTerms, "today's figures include your events, as a part of the cluster's past").

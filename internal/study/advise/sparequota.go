@@ -25,6 +25,9 @@ const SpareQuota notice.Code = "spare-quota"
 // A queue has quota to spare if it uses at most this share of it, and its jobs wait at most this share of the mean wait of all jobs.
 const spareUse, spareWait = 0.6, 0.25
 
+// longestSpareWait is the mean wait in seconds above which a queue has no quota to spare, however long the other queues wait.
+const longestSpareWait = 30 * 60
+
 // A spareQueue has more quota than it needs.
 type spareQueue struct {
 	name        string
@@ -73,7 +76,7 @@ func (a *Answer) spareQueues() (spare []spareQueue) {
 		quota := float64(quotas.GPUsOf(&c.Queues[i])) / topology.Milli
 		used := workOf[q.Name] / float64(max(1, arrivals.Last-arrivals.First)) / topology.Milli
 		isLimit := quota >= 1 && quota < float64(c.Cluster.Capacity()[topology.GPU])/topology.Milli
-		if isLimit && used <= spareUse*quota && wait <= spareWait*last.value("wait.mean_seconds") {
+		if isLimit && used <= spareUse*quota && wait <= min(longestSpareWait, spareWait*last.value("wait.mean_seconds")) {
 			ofServices := float64(a.advised.File.ServiceQuota(q.Name))
 			spare = append(spare, spareQueue{q.Name, ofServices + used, ofServices + quota})
 		}

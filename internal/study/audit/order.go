@@ -52,11 +52,20 @@ func startsInOrder(all []Job) bool {
 
 // ShowsPriorities reports whether a hundredth of the jobs passed another user's that was no larger and asked for no more time.
 // Backfill alone never lets them. A limit does, so a job that mostly waited at an unstated one does not count as passed.
-func (a *Audit) ShowsPriorities() bool {
+func (a *Audit) ShowsPriorities() bool { return a.showsPassing(Causes.UnstatedLimits) }
+
+// ShowsPrioritiesBeyondLimits is ShowsPriorities for a replay that has the stated limits. A job that mostly waited at one of those
+// does not count as passed either.
+func (a *Audit) ShowsPrioritiesBeyondLimits() bool {
+	return a.showsPassing(func(wait Causes) float64 { return wait.Limits })
+}
+
+// showsPassing leaves out the jobs for which atLimit returns most of their wait.
+func (a *Audit) showsPassing(atLimit func(Causes) float64) bool {
 	wasAtLimit := map[*Job]bool{}
 	measured := a.measuredJobs()
 	for i, wait := range a.waits {
-		if 2*wait.UnstatedLimits() > wait.sum() {
+		if 2*atLimit(wait) > wait.sum() {
 			wasAtLimit[measured[i]] = true
 		}
 	}

@@ -25,8 +25,9 @@ const fewestJobsOfOutage = 100
 // A HardPeriod is the last four weeks after a rise of demand, or the days of an outage that the user asks about.
 type HardPeriod struct {
 	file.Period
-	IsOfOutage bool
-	Added      answer.AddedInPeriod
+	IsOfOutage   bool
+	LoweredQuota string // the queue whose quota fell when the period began, or ""
+	Added        answer.AddedInPeriod
 
 	followsOutage bool     // which has ended before it
 	moves         []string // the paths and values that bring added jobs into it
@@ -60,11 +61,31 @@ func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardP
 	if period, hasOne := PeriodOfOutage(logged, e.Base); hasOne {
 		periods = append(periods, HardPeriod{Period: period, IsOfOutage: true})
 	}
+	if period, hasOne := periodSinceLastCut(logged); hasOne {
+		periods = append(periods, period)
+	}
 	for i := range periods {
 		periods[i].listedEntries = len(e.Base.Workload.Jobs)
 		periods[i].takeAddedJobs(e, logged)
 	}
 	return trend, periods, nil
+}
+
+// periodSinceLastCut returns the jobs since a quota last fell within the log. Only those ran under today's quotas, so the
+// earlier jobs can hide that a target is missed today.
+func periodSinceLastCut(logged *scenario.Scenario) (period HardPeriod, hasOne bool) {
+	jobs := PeriodOf(logged)
+	latest := jobs.First
+	for _, q := range logged.Parsed().Queues {
+		if len(q.Earlier) == 0 || q.Quota == nil || q.Quota.GPU == nil {
+			continue
+		}
+		before := q.Earlier[len(q.Earlier)-1]
+		if at := before.Until.Since(logged.Start); *q.Quota.GPU < *before.GPU && latest < at && at <= jobs.Last {
+			latest, period = at, HardPeriod{Period: file.Period{From: new(before.Until)}, LoweredQuota: q.Name}
+		}
+	}
+	return period, latest > jobs.First
 }
 
 func leavesPeriodOpen(f *file.File) bool {

@@ -45,6 +45,9 @@ func (rows quotaRows) with(name, gpus, from string) (quotaRows, error) {
 	}
 
 	row := quotaRow{Quota: Quota{Name: name, GPUs: n}}
+	if number, notNumber := strconv.ParseFloat(from, 64); notNumber == nil && number != 0 { // a spreadsheet may save a date so
+		return nil, fmt.Errorf("%q is a number without a unit: expected a date such as 2026-03-15, or a time such as 14d", from)
+	}
 	if from != "" {
 		if err := row.from.FromText(from); err != nil {
 			return nil, err
@@ -54,7 +57,7 @@ func (rows quotaRows) with(name, gpus, from string) (quotaRows, error) {
 		switch {
 		case other.Name != name:
 		case other.from == 0 && row.from == 0:
-			return nil, fmt.Errorf("%s is given twice: expected each queue once", name)
+			return nil, fmt.Errorf("%s is given twice: expected each queue once, or a date for each further quota, which a table has in the column from", name)
 		case other.from == row.from:
 			return nil, fmt.Errorf("%s is given twice from %s: expected one quota for each date", name, row.from)
 		case other.from != 0 && row.from != 0 && other.from.IsDate() != row.from.IsDate():

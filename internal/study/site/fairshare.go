@@ -16,13 +16,13 @@ func inferFairShare(ctx context.Context, c *cluster) (*cluster, error) {
 		return c, nil
 	}
 	s := c.asLogged()
-	if s == nil || c.evaluator.Base.HasTiers() || record.PreemptionsOf(s).AreRegular() { // the tiers explain who passed whom
+	if s == nil || c.evaluator.Base.HasTiers() || hasSeveralQOS(s) || record.PreemptionsOf(s).AreRegular() { // the tiers explain who passed whom
 		return c, nil
 	}
 
 	// Jobs also pass those that wait at a limit which the replay lacks.
 	audit := record.Audit(s)
-	if audit == nil || audit.Cause(metrics.CauseLimit) != nil || !audit.ShowsPriorities() {
+	if audit == nil || audit.Cause(metrics.CauseLimit) != nil || !audit.ShowsPrioritiesBeyondLimits() {
 		return c, nil
 	}
 
@@ -33,6 +33,16 @@ func inferFairShare(ctx context.Context, c *cluster) (*cluster, error) {
 	shown := c.facts.Shown
 	shown.FairShare = true
 	return c.try(ctx, shown, func(fair record.Fit) bool { return !byAge.DelaysTheSameJobs(fair) && !byAge.IsCloserThan(fair) })
+}
+
+// hasSeveralQOS reports whether the jobs name several QOS, which often have priorities of their own.
+func hasSeveralQOS(s *scenario.Scenario) bool {
+	names := map[string]bool{}
+	for j := range s.Config.DistinctTemplates() {
+		names[j.QOS] = true
+	}
+	delete(names, "")
+	return len(names) > 1
 }
 
 // setFairShare gives all teams the same share, which weighs ten times as much as a job's age.

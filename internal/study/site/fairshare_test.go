@@ -45,3 +45,13 @@ func TestSlurmGetsTheFairShareThatItsLogShows(t *testing.T) {
 		}
 	}
 }
+
+func TestPassingAJobThatWaitsAtAStatedQuotaShowsNoFairShare(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,team,user\n"
+	for day := range 10 {
+		log += fmt.Sprintf("%d,2,8,0,heavy,ann\n%[1]d,2,8,2,heavy,ann\n%[1]d.5,2,8,0,light,bo\n", 24*day)
+	}
+	if s := settle(t.Context(), t, log, Options{Policy: "slurm", Quotas: "heavy=8,light=8"}); s.Shown.FairShare {
+		t.Errorf("fair share is shown, want none in a log whose jobs waited only at a quota")
+	}
+}

@@ -7,24 +7,32 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// withQuotasOfPeriod drops the changes of quotas that came after the end of --to. The quota that a team had at that end then
-// stands for today's, since a what-if on a later quota would change nothing in the period.
+// withQuotasOfPeriod drops the changes of quotas that came after the end of the log, or of --to. The quota that a team had at that
+// end then stands for today's, since a what-if on a later quota would change no job. A fact names the changes after the log.
 func (c *cluster) withQuotasOfPeriod(f *file.File) (*file.File, error) {
 	hasHistory := slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return len(q.Earlier) > 0 })
-	if c.cut == nil || c.log == nil || !hasHistory {
+	if c.log == nil || !hasHistory {
 		return f, nil
 	}
-	cut, err := c.cut(f)
-	if err != nil || cut.Workload.Period.To == nil {
-		return f, err
+	endOfLog := record.PeriodOf(c.log).Last + 1
+	end := endOfLog
+	if c.cut != nil {
+		cut, err := c.cut(f)
+		if err != nil {
+			return nil, err
+		}
+		if to := cut.Workload.Period.To; to != nil {
+			end = min(end, to.Since(c.log.Start))
+		}
 	}
 
-	end := cut.Workload.Period.To.Since(c.log.Start)
+	var later []string
 	var pairs []string
 	for i, q := range f.Queues {
 		at := slices.IndexFunc(q.Earlier, func(e file.EarlierQuota) bool { return e.Until.Since(c.log.Start) >= end })
@@ -34,6 +42,13 @@ func (c *cluster) withQuotasOfPeriod(f *file.File) (*file.File, error) {
 		quota := *q.Quota
 		quota.GPU = q.Earlier[at].GPU
 		pairs = append(pairs, fmt.Sprintf("queues[%d].quota", i), file.Block(quota), fmt.Sprintf("queues[%d].earlier", i), file.BlockOrNull(q.Earlier[:at]))
+		if end == endOfLog {
+			later = append(later, fmt.Sprintf("%s from %s", text.OneLine(q.Name), q.Earlier[at].Until))
+		}
+	}
+	if later != nil {
+		const mostNamed = 3
+		pairs = append(pairs, "facts", file.BlockOrNull(f.Facts.With(notice.Fact{Code: notice.FactLaterQuotas, Value: text.Few(later, mostNamed)})))
 	}
 	return record.With(f, pairs...)
 }

@@ -102,7 +102,7 @@ func TestAWhatIfOnAChangedQuotaBeginsAtItsLastChange(t *testing.T) {
 		{"an inferred cut", "", "queues[a].quota.gpu=12", 9, false}, // when a last used more
 		{"a stated cut", "a=16,a=8@10d,b=8", "queues[a].quota.gpu=12", 10, false},
 		{"a recent cut", "a=16,a=8@17d,b=8", "queues[a].quota.gpu=12", 17, true},
-		{"a cut after the log", "a=16,a=8@30d,b=8", "queues[a].quota.gpu=12", 0, true},
+		{"a cut after the log", "a=16,a=8@30d,b=8", "queues[a].quota.gpu=12", 0, false},
 		{"another team", "", "queues[b].quota.gpu=12", 0, false},
 	} {
 		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: c.quotas}, c.set)
@@ -128,6 +128,32 @@ func TestAPeriodHasTheQuotaOfItsEnd(t *testing.T) {
 		_, whatIf := quotasOfA(t, s)
 		if got := quotas.GPUsOf(&today.Config.Queues[0]) / topology.Milli; got != want || whatIf != 4 {
 			t.Errorf("up to %s: the quota goes from %d to %d, want from %d to 4", to, got, whatIf, want)
+		}
+	}
+}
+
+func TestAQuotaThatBeganAfterTheLogIsLeftOutAndNamed(t *testing.T) {
+	for stated, want := range map[string]int64{"a=16,a=8@30d,b=8": 16, "a=16,a=8@10d,b=8": 8} {
+		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: stated})
+		if _, today := quotasOfA(t, s); today != want || s.Base.Facts.Has(notice.FactLaterQuotas) != (want == 16) {
+			t.Errorf("%s: a has %d GPUs, with the facts %v; want %d, and a fact only on a later quota", stated, today, s.Base.Facts, want)
+		}
+	}
+}
+
+func TestAPurchaseAlsoServesTheJobsSinceAQuotaFell(t *testing.T) {
+	for stated, want := range map[string]string{"a=16,a=8@10d,b=8": "a", "a=8,a=16@10d,b=8": "", "a=16,b=8": ""} {
+		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: stated})
+		_, periods, err := record.HardPeriods(s.Evaluator, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := ""
+		for _, period := range periods {
+			got += period.LoweredQuota
+		}
+		if got != want {
+			t.Errorf("%s: the period begins at the cut of %q, want %q", stated, got, want)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
 		for place, has := range map[string]bool{
 			"the headline": len(answer.Texts(briefing{r}.brief().Sentences)) > len(r.replies()[0].Sentences),
 			"the chart":    !r.IsNoAlternative(changed),
-			"the bold row": r.recommends(changed),
+			"the decision": r.buysAfterChanges(r.replies()[0]),
 			"the tiles":    r.Answer().Runs[0] == changed.Runs[0],
 		} {
 			if has != isOffered {
