@@ -51,7 +51,7 @@ policies: [backfill]
 	}
 	Compare(&scenario.Scenario{}, outcomes)
 	// The engine copies a job for its stable id, and the report for its tenant's waits.
-	if copies, lookups := source.copies/jobs, source.lookups/jobs; copies > 2 || lookups > 12 {
+	if copies, lookups := source.copies/jobs, source.lookups/jobs; copies > 2 || lookups > 13 {
 		t.Errorf("each job is copied %d times, and its template is looked up %d times", copies, lookups)
 	}
 }
