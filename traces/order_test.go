@@ -88,6 +88,9 @@ func overlapping(rnd *rand.Rand, n int, part func(from, to int) []string) (parts
 }
 
 func TestAnyOrderCutOrJoinGivesTheJobsOfTheSortedLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for header, layout := range map[string]string{
 		"JobID|Submit|Start|End|State|ElapsedRaw|AllocTRES|User\n": "%d|%s|%s|%s|%s|%d|node=1,gres/gpu=%d|u%d\n",
 		"job_id,submit,start,end,gpus,user\n":                      "job-%d,%s,%s,%s,%[7]d,u%d\n",

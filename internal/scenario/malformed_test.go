@@ -14,6 +14,9 @@ import (
 
 // Malformed and oversized files produce an error.
 func TestMalformedInput(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const header = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 	tests := []struct{ name, text, want string }{
 		{"a bomb of aliases", header + bomb(), "aliases expand to more than 100000 values"},

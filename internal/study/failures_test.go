@@ -110,6 +110,9 @@ workload: {jobs: [{id: j, gpus: 8, %s}]}
 // With failures M apart, k intervals of work T, checkpoints that cost C and start-ups of R, a job takes
 // M(e^(R/M) - 1) + M e^(R/M) [(k-1)(e^((T+C)/M) - 1) + e^(T/M) - 1].
 func TestCompletionTimeMatchesClosedForm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	s := loadBody(t, "", oneFailingNode, "4h", "duration: 100h, startup: 10m, checkpoint: {interval: 1h, cost: 5m}")
 	wantMean(t, overSeeds(t, s, "makespan_seconds", 150), 129.7739*hourSeconds, 1.5*hourSeconds)
 
@@ -119,6 +122,9 @@ func TestCompletionTimeMatchesClosedForm(t *testing.T) {
 
 // In the long run the useful share is T / (M e^(R/M) (e^((T+C)/M) - 1)).
 func TestGoodputMatchesClosedForm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for interval, want := range map[string]float64{"1h": 0.770912, "optimal": 0.776485} {
 		s := loadBody(t, "", oneFailingNode, "4h", "duration: 5000h, startup: 10m, checkpoint: {cost: 5m, interval: "+interval+"}")
 		wantMean(t, overSeeds(t, s, metrics.Goodput, 20), want, 0.004)
@@ -130,6 +136,9 @@ func TestGoodputMatchesClosedForm(t *testing.T) {
 
 // The number of nodes that are down is binomial, whatever the distributions are.
 func TestAvailabilityWithSparesIsBinomial(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		spares        int
 		distributions string

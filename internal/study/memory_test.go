@@ -19,6 +19,9 @@ func liveBytes() int64 {
 
 // A run is refused by its least need, so that must never be too high.
 func TestARunTakesItsLeastNeed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, jobs := range []string{"count: 5000, pods: 1", "count: 2, pods: 20000"} {
 		f, err := file.Parse("burst.yaml", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario

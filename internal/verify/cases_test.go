@@ -25,6 +25,9 @@ func suitesOfLines() []Suite {
 }
 
 func TestUnreadableCaseFailsAlone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, testdata.Effects); err != nil {
 		t.Fatal(err)

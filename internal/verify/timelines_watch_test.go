@@ -39,6 +39,9 @@ func watched(t *testing.T, c *timelineCase, r *recordedRun) *watch.Watched {
 // This is the user's workflow: one seed is compared with one repetition. Some comparisons are
 // outside because of races or a busy recording machine.
 func TestCompareSingleRepetitions(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	cases, err := readTimelines(Options{}, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -65,6 +65,9 @@ func TestEachLineErrors(t *testing.T) {
 
 // Every suite of JSON Lines rejects a misspelt field with its line, and ignores unrelated fields.
 func TestUnknownFields(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, s := range suitesOfLines() {
 		path := filepath.Join(t.TempDir(), "cases.jsonl")
 		line := append([]byte("\n"), firstLine(t, shippedCases[s.Name])...)

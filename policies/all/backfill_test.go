@@ -189,6 +189,9 @@ func TestDurationParameters(t *testing.T) {
 }
 
 func TestOtherModesKeepTheInvariants(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, given := range map[string]params{
 		"backfill":     {"reservations": "conservative", "topology": "on", "estimates": "actual"},
 		"coscheduling": {"rejectPercentage": "60"},

@@ -62,6 +62,9 @@ func runCounting(t *testing.T, cfg *sim.Config, policy string, byClass bool) (o 
 
 // Memory runs out first, so a long backlog claims many free GPUs.
 func TestClaimsByClassEqualClaimsByJob(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	byClass, byJob := map[string]int{}, map[string]int{}
 	for seed := range samples(4, 24) {
 		r := rand.New(rand.NewPCG(seed, 4))

@@ -307,6 +307,9 @@ func TestDeterminismOfDeviceScorers(t *testing.T) {
 
 // The score depends on the pod, the node, its usage and the time, so any class or cache would show.
 func TestCustomScoreAgainstScan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	score := func(v sim.View, pod, node int32) int64 {
 		return (int64(7*node+pod)+v.Now()/sec+v.Free(sim.Physical)[node][topology.GPU])%11 - 12
 	}

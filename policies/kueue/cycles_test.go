@@ -253,6 +253,9 @@ func (c *cycleCase) run(t *testing.T) cycleAnswer {
 // Every recorded cycle must match, with classical and fair preemption and with evicted workloads.
 // GANGPLAN_CYCLES names another table.
 func TestCyclesAreKueues(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	path := "../../testdata/conformance/kueue_tas_cycles.jsonl.gz"
 	if p := os.Getenv("GANGPLAN_CYCLES"); p != "" {
 		path = p

@@ -79,6 +79,9 @@ func (a stubAdmitter) NextWake() int64    { return sim.Never }
 
 // A failure that is no line's own names the first line of the controller or hook.
 func TestFailureNamesTheAuthorsLine(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	stubbed := func(progress bool) func() sim.Policy {
 		return func() sim.Policy {
 			d, _ := policies.Lookup("gang")

@@ -95,6 +95,9 @@ func TestEachLogOfACorpusGetsTheVerdictOfItsOwnCheck(t *testing.T) {
 }
 
 func TestAFlagOfACorpusNeedsOnlyOneLogThatItSuits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	write(t, "b.yaml", strings.ReplaceAll(inFolderWithCorpus(t), "speech", "audio"))
 	gangplan(t, exitFailed, words(corpusLine)...)
 	gangplan(t, exitOK, words(corpusLine+"--queue speech=audio")...)

@@ -103,6 +103,9 @@ func TestReviewOfManifests(t *testing.T) {
 }
 
 func TestReviewRefuses(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	kueue := inFolderWithMonth(t)
 	write(t, "a.yaml", kueue)
 	for _, c := range []struct{ after, flags, want string }{

@@ -34,6 +34,9 @@ func advisedRowsOf(result answer.Result) []answer.Row {
 }
 
 func TestTheRecommendedRowHasTheNodesOfTheDecision(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeDailyBursts(t)
 	const small, large = "bursts.csv --policy backfill --nodes 2x8", "bursts.csv --policy backfill --nodes 6x8"
@@ -163,6 +166,9 @@ func TestEveryWriterAgreesOnWhatPrecedesAPurchase(t *testing.T) {
 }
 
 func TestASweepThatRecommendsASettingHasTheTeamsOfThatSetting(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
 	teamsOf := func(axes string) []answer.TeamChange {

@@ -213,6 +213,9 @@ func expectTeamsOf(t *testing.T, a answer.Result, c *plots.Chart) {
 }
 
 func TestADeckInMarkdownHasTheSlidesOfThePDFAndSparesEdits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const command = "plot runs --kind review -o review.md"
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)

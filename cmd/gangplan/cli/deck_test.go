@@ -106,6 +106,9 @@ func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T)
 }
 
 func TestAPlotWarnsOfLettersThatItCannotShow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
 	gangplan(t, exitOK, words("run log.csv --nodes 2x8 --policy kueue -o json --out runs")...)

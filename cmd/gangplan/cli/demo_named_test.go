@@ -10,6 +10,9 @@ import (
 )
 
 func TestANamedDemoKeepsItsVariantsInEveryFormat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, name := range []string{"cloud", "seven-of-eight"} {
 		short := either(t, "demo", name)
 		if brief := either(t, "demo", name, "-o", "brief"); brief != short {
@@ -44,6 +47,9 @@ func TestADemoTakesTheFlagThatItSuggests(t *testing.T) {
 }
 
 func TestAFlagThatAddsAFileKeepsTheStory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	for _, name := range []string{sevenOfEight, "mpi"} {
 		story, _, _ := strings.Cut(either(t, "demo", name), "More:")

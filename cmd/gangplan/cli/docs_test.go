@@ -204,6 +204,9 @@ func (b consoleBlock) rewrite(t *testing.T, file, got string) {
 }
 
 func TestDocsLinks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]+))?\)`)
 	all := pages(t)
 	for file, text := range all {

@@ -23,6 +23,9 @@ policies:
 `
 
 func TestASimulationOnTheCalibratedFabricGivesBothRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const examples = "../../../docs/examples/"
 	dir := t.TempDir()
 	fabric, scenario := filepath.Join(dir, "fabric.yaml"), filepath.Join(dir, "scenario.yaml")

@@ -10,6 +10,9 @@ import (
 )
 
 func TestAHangupInterruptsLikeCtrlC(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	if signal.Ignored(syscall.SIGHUP) {
 		t.Skip("runs under nohup")
 	}

@@ -48,6 +48,9 @@ offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8
 }
 
 func TestAPlanOfAClusterThatOwnsNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const site = `apiVersion: gangplan/v1
 kind: Scenario

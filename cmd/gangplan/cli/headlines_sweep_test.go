@@ -40,6 +40,9 @@ func (c *catalogue) addSweeps(t *testing.T) {
 }
 
 func TestANewClusterTakesTwoCommands(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	if _, hint := gangplan(t, 2, "sweep", "--nodes", "1x8"); !strings.Contains(hint, "gangplan init --nodes 1x8") {
 		t.Error(hint)

@@ -105,6 +105,9 @@ policies: [gang]
 `
 
 func TestNetworksAreComparedOnlyWithOneReference(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", onFastNetwork)
 	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "fast")
@@ -134,6 +137,9 @@ func TestAHeadlineSaysOnceThatSpeedsAreMissing(t *testing.T) {
 }
 
 func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", scenarioHead+batches{jobs: 6, atOnce: 4}.onNodes(t, 4))
 	gangplan(t, exitOK, "run", "-f", "s.yaml", "--out", "today")

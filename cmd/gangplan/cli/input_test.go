@@ -206,6 +206,9 @@ func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
 }
 
 func TestAScenarioWithoutPolicyFromFlagKeepsItsRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTeamsLog(t)
 	gangplan(t, 0, strings.Fields("init "+onRacks+" --set workload.logged={} --out racks")...)
 	alone, beside := resultOf(t, "run racks --policy backfill"), resultOf(t, "run racks --policy backfill,gang")
@@ -215,6 +218,9 @@ func TestAScenarioWithoutPolicyFromFlagKeepsItsRuns(t *testing.T) {
 }
 
 func TestStatedModelsLeaveTheWaitsOfTheAssumedScheduler(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inTeamsLog(t)
 	const plan = "plan " + onRacks + " --accept-load --target p95<=200h"
 	const wait = "today/simulated_seconds"

@@ -42,6 +42,9 @@ func logWithoutWaits(r *rand.Rand, recordsWaits bool) string {
 }
 
 func TestAPlanBuysNothingForJobsThatNeverWaited(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	seeds := uint64(12)
 	if !fulltest.IsOn() {

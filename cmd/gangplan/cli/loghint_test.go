@@ -19,6 +19,9 @@ func hintOf(t *testing.T, line string) (errs, hint string) {
 }
 
 func TestTheHintReadsTheLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ name, log, jobs, gpuHours string }{
 		{"host names and blanks", "JobID,SubmitTime,StartTime,EndTime,Nodes,GPUs\n" +

@@ -102,6 +102,9 @@ func TestAReplayBearsOutTheRemedyOfALoop(t *testing.T) {
 }
 
 func TestOnlyALastingLoopFailsStrictAndStopsTheAnswer(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLoops(t)
 	gangplan(t, exitFailed, words("run -f lasting.yaml --strict")...)
 	gangplan(t, exitOK, words("run -f brief.yaml --strict")...)
@@ -158,6 +161,9 @@ func TestNoSetupWithALastingLoopIsAdvised(t *testing.T) {
 }
 
 func TestARunWithSkippedRoundsCanBeRepeated(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLoops(t)
 	headline := answerOf[answered](t, "run -f lasting.yaml --out runs").Answer.Headline
 	gangplan(t, exitOK, words("explain runs/gang large")...)
@@ -169,6 +175,9 @@ func TestARunWithSkippedRoundsCanBeRepeated(t *testing.T) {
 }
 
 func TestANewLoopFailsTheGate(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLoops(t)
 	isNew := func(scenario string) bool {
 		t.Helper()

@@ -53,6 +53,9 @@ policies: [{name: gang, strategy: StrictFIFO}]
 }
 
 func TestAnExportedMixReplaysWithTheDigestOfItsScenario(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const cluster = "cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}\npolicies: [gang-topology]\n"
 	for _, start := range []string{"empty", "warm"} {

@@ -23,6 +23,9 @@ func wantInHeadline(t *testing.T, line string, parts ...string) {
 }
 
 func TestACapThatStopsNoJobSaysSo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t) + " --policy backfill --set replays=1 --set maxTime=90d"
 	wantInHeadline(t, "run "+site, "The cap stops no job, and a log cannot show")
 	wantInHeadline(t, "size "+site+" --target p95<=6h", "The cap stops no job")

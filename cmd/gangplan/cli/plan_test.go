@@ -145,6 +145,9 @@ func TestAPlanThatFailsLeavesTheInputAsItWas(t *testing.T) {
 }
 
 func TestAPlanNamesAShortLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	log := "submit_seconds,duration_seconds,gpus\n"
 	for i := range 600 {
@@ -281,6 +284,9 @@ func BenchmarkPlanVenus(b *testing.B) {
 
 // The jobs keep 7.5 nodes busy. Seven more of today's kind cost 84 an hour, three of the offer 60, and one with two 52.
 func TestAPlanWeighsAnOfferAgainstRenting(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	write(t, "site.yaml", `apiVersion: gangplan/v1
 kind: Scenario

@@ -20,6 +20,9 @@ func chartsOfDeck(t *testing.T, name string) map[string]string {
 }
 
 func TestAnEditedDeckKeepsItsCharts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
 	const site, plot = "run log.csv --nodes 2x8 --policy kueue --replays 1 ", "plot --kind review -o review.md "

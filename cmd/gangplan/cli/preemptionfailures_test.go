@@ -76,6 +76,9 @@ func TestEveryAnswerCountsTheJobsThatPreemptionsEnd(t *testing.T) {
 }
 
 func TestNoSizeMeetsATargetByTheWorkOfFailedJobs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for hasLateJob, want := range map[bool]int{true: 1, false: 0} {
 		site := writePreemptedDays(t, 0, hasLateJob)
 		if got := askOnFailures(t, "size"+site+"--target p95<=1h --headroom 0%").Answer.Decision.NodesToBuy; got != want {

@@ -168,6 +168,9 @@ func TestEveryEntryHasTheSameSite(t *testing.T) {
 }
 
 func TestAMergeAsksTheQuestionOfItsSweep(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, question := range []string{"--set quota.a=8 --target p95<=3h --accept-load", "--set demand=1.5 --steps"} {
 		t.Chdir(t.TempDir())
 		line := "sweep " + fourAtOnce(t) + " --replays 1 --vary nodes=2,4 --plots=false " + question
@@ -188,6 +191,9 @@ func TestAMergeAsksTheQuestionOfItsSweep(t *testing.T) {
 
 // A table leaves today's scheduler open, and sacct shows one that is none of the three.
 func TestRunAndSweepHaveOneMatch(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, isSacct := range []bool{false, true} {
 		t.Chdir(t.TempDir())
 		write(t, "jobs.txt", drawnLog{HasWaits: true, HasQuotas: true, IsSacct: isSacct}.drawJobs(rand.New(rand.NewPCG(1, 0))))

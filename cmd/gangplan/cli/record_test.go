@@ -157,6 +157,9 @@ func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
 
 // Twenty users each submit a job shortly after their last one has ended. That gives a p95 of 30m from 18 nodes on.
 func TestTheRecommendationFollowsUsersWhoReact(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	f := sizeOf(t, "--trace reacting.csv.gz --nodes 8x8 --policy backfill --target wait.p95_seconds<=30m --vary nodes=6..20 --set workload.feedback=true")
 	if !slices.Equal(f.Answer, []string{"18"}) || !f.Record.Feedback {
@@ -307,6 +310,9 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 }
 
 func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inRecordedLogs(t)
 	for _, c := range []struct {
 		stated, target string
@@ -356,6 +362,9 @@ func TestSizeNamesNoPurchaseUnderUnknownLimits(t *testing.T) {
 }
 
 func TestASiteWithoutItsJobsGetsNoRecommendation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	inFolderWithLogs(t)
 	dump := storedFile(t, "19b04c40/dump")
 	if err := os.CopyFS("dump", os.DirFS(dump)); err != nil {

@@ -154,6 +154,9 @@ func TestAReviewIsOnePDFOfEqualBytes(t *testing.T) {
 
 // The runs do not store this caveat, which is a warning of their scenario.
 func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	log := "id,queue,submit_seconds,duration_seconds,gpus\n1,a,0,3600,8\n2,b,60,3600,8\n3,a,7200,3600,8\n"
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {

@@ -18,6 +18,9 @@ func TestEachSweepOfALogGetsANewFolder(t *testing.T) {
 }
 
 func TestTheNextCommandSpellsThePolicyAsTheUserDid(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	brief := oneLineBrief(t, "sweep log.csv --nodes 4x8 --policy kueue --vary nodes=4,5")
 	if !strings.Contains(brief, "gangplan plan log.csv --nodes 4x8 --policy kueue") {

@@ -9,6 +9,9 @@ import (
 )
 
 func TestASweepOfAnotherDumpLeavesTheFinishedInput(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	const node = `{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"},
 "status": {"allocatable": {"cpu": "96", "memory": "768Gi", "pods": "110", "nvidia.com/gpu": "%d"}}}`

@@ -91,6 +91,9 @@ func TestATargetBesideASecondAxisTriesNoChangesWithoutSteps(t *testing.T) {
 }
 
 func TestATargetOnALogTriesNoChangesWithoutSteps(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	writeDays(t, true)
 	if s := sweepInto(t, "out", "log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --target p95<=1h --steps=false"); s.Recommended != nil {
 		t.Error("the sweep has tried changes")

@@ -67,6 +67,9 @@ func TestAWhatIfHasOneAnswerHoweverItIsAsked(t *testing.T) {
 }
 
 func TestTodaysOwnValueIsNoWhatIf(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t) + " --policy kueue --replays 1"
 	for _, value := range []string{"uplinks=1:1", "demand.llm=1"} {
 		got := answerOf[struct {
@@ -123,6 +126,9 @@ func TestAnAddedJobBelongsToTheAccountOfItsTeam(t *testing.T) {
 }
 
 func TestAWhatIfThatLosesJobsStatesNoShorterWait(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := inFolderWithSample(t) + " --policy kueue --replays 1"
 	got := answerOf[wayResult](t, "run "+site+" --vary timeout=1s").Answer
 	if headline := strings.Join(got.Headline, " "); !strings.Contains(got.Headline[0], "never finish") || strings.Contains(headline, "falls") {

@@ -108,6 +108,9 @@ func TestMedianIntervalOfInfinities(t *testing.T) {
 
 // The empirical coverage is close to the confidence level.
 func TestMedianIntervalCovers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	x := uint64(99)
 	normal := func() float64 { // a sum of twelve uniforms is normal enough, with median 0
 		sum := -6.0

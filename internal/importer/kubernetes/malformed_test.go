@@ -80,6 +80,9 @@ func TestFileEncodings(t *testing.T) {
 
 // Invalid input produces an error with a position and a cause.
 func TestMalformedDumps(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	list := func(n int) string {
 		return strings.Repeat(`{"apiVersion":"v1","kind":"List","items":[`, n) + jsonNode + strings.Repeat("]}", n)
 	}

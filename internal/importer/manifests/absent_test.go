@@ -78,6 +78,9 @@ func resourceQuota(name, namespace, spec string) string {
 }
 
 func TestWhichQuotasCutANamespace(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const eight, scope = "hard: {requests.nvidia.com/gpu: 8}", ", scopes: [Terminating]"
 	ofTeam := func(spec string) string { return resourceQuota("q", "team", spec) }
 	elastic := func(spec string) string {

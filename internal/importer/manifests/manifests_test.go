@@ -111,6 +111,9 @@ func TestDefaultsOfALogStay(t *testing.T) {
 }
 
 func TestEffects(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		before string
 		edits  []string

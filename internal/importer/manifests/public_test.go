@@ -13,6 +13,9 @@ func foreign(kind, spec string) string {
 }
 
 func TestNoCredentialIsReported(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const secret = "s3cr3t"
 	for name, text := range map[string]string{
 		"an unknown kind":       volcano + foreign("Provider", "header: Bearer s3cr3t-OLD"),

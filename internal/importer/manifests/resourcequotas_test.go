@@ -99,6 +99,9 @@ func annotated(namespace, quota string) string {
 }
 
 func TestLowerLimitsOnPodsAndJobsAreLeftToTheReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	ofTeam := func(hard string) string { return kueue + hardLimit("team", hard) }
 	capability := edited(volcano, "weight: 2", "capability: {pods: 200}")
 	pods := []gate.CountLimit{{Namespace: "team", Kind: "Pod", Most: 2}}
@@ -161,6 +164,9 @@ func TestTheQuotaOfANamespaceIsReplayedUnderYuniKorn(t *testing.T) {
 }
 
 func TestAReleaseThatIsNotModelledIsNamed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, c := range map[string]struct {
 		manifests, stated string
 		isNamed           bool

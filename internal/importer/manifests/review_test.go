@@ -34,6 +34,9 @@ func deployment(image string) string {
 }
 
 func TestWhichUnmodelledChangesFail(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: team}}"
 	const quota = kueue + "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: 55, requests.nvidia.com/gpu: 77}}}"
 	const release = kueue + "---\n{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {source: {helm: " +

@@ -12,6 +12,9 @@ func hasUnmodelled(c *Change) bool {
 }
 
 func TestAnUntestedCutMustLeaveEnoughForEachGPU(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	ofKueue := edited(kueue, "cpu", "memory", "64", "1920Gi")
 	ofVolcano := edited(volcano, "weight: 2", "capability: {memory: 1920Gi, nvidia.com/gpu: 16}")
 	ofYuniKorn := edited(yunikorn, "team", "team, resources: {max: {vcore: 240}}")

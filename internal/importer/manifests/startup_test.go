@@ -25,6 +25,9 @@ func TestFirstPercentileOfAStartUp(t *testing.T) {
 }
 
 func TestATimeoutAgainstTheStartUp(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const slow = "{preset: logged, start: {median: 6m, p99: 10m}}"
 	for _, c := range []struct {
 		timing, before, after string

@@ -74,6 +74,9 @@ func findingOf(g stuck.Gang) finding {
 }
 
 func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	onNode := func(n string) finding {
 		return finding{Cause: "no-room", Lacks: "gres/gpu g" + n, Without: n, Starts: true}
 	}

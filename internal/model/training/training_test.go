@@ -121,6 +121,9 @@ func randomGang(r *rand.Rand) string {
 }
 
 func TestSlowerLinkNeverSpeedsUpAJobAlone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	r := rand.New(rand.NewPCG(1, 1))
 	for i := range 100 {
 		job, reference := "{id: a, steps: 100, "+randomGang(r)+"}", ""

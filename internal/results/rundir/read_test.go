@@ -84,6 +84,9 @@ func TestOpenRuns(t *testing.T) {
 
 // Missing, incomplete, damaged and mixed run directories each give a specific error.
 func TestOpenErrors(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	remove := func(file string) func(t *testing.T, run, other string) {
 		return func(t *testing.T, run, _ string) {
 			if err := os.Remove(filepath.Join(run, file)); err != nil {

@@ -27,6 +27,9 @@ func must[T any](v T, err error) T {
 // Every job is explained in a priced replay of the scenario's stored text, under every policy. Outside
 // `make full` each small scenario takes one policy, in turn.
 func TestCorpus(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	paths := slices.DeleteFunc(must(filepath.Glob("../../../testdata/corpus/*.yaml")), func(path string) bool {
 		return strings.HasSuffix(path, ".baseline.yaml") || filepath.Base(path) == "corpus.yaml"
 	})

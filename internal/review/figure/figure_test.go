@@ -70,6 +70,9 @@ func drawn(t testing.TB, c *Chart, format string) []byte {
 
 // Golden SVGs and pixel hashes must match on every architecture.
 func TestDeterminismOfTheGallery(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dots := ""
 	for _, name := range slices.Sorted(maps.Keys(gallery())) {
 		c := gallery()[name]

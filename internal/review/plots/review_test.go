@@ -50,6 +50,9 @@ func randomReview(random *rand.Rand, sizes int) (*sweep.Sweep, *sweep.Finding, e
 }
 
 func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for seed := range 12 {
 		sizes := 2 + seed%3
 		s, f, err := randomReview(rand.New(rand.NewPCG(uint64(seed), 0)), sizes)

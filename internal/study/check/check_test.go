@@ -328,6 +328,9 @@ func (c *countdown) Err() error {
 
 // An update interrupted at any point changes no file.
 func TestInterrupted(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "b.yaml": randomScenario})
 	edit(t, dir, "a.yaml", "strategy: StrictFIFO, ", "")
 	before := contents(t, dir)

@@ -305,6 +305,9 @@ BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 }
 
 func TestSentences(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := write(t, t.TempDir(), randomScenario, "v1.0.0", upTo(10))
 	c := compared(t, dir+"/policy=gang", dir+"/policy=gang-topology", Options{Metrics: []string{"wait.mean_seconds", "jobs.finished"}})
 	r := c.rowOfMetric(t, "wait.mean_seconds")

@@ -251,6 +251,9 @@ func TestOtherWaitingMakesTheSizeAfterARemedyALowerBound(t *testing.T) {
 
 // Each day, 44 jobs of one GPU come to 40 nodes, and four wait for ten minutes as if each had a node to itself.
 func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_seconds,gpus,recorded_wait_seconds\n"
 	for day := range 20 {
 		log += strings.Repeat(fmt.Sprintf("%d,600,1,0\n", 24*day), 40) + strings.Repeat(fmt.Sprintf("%d,86000,1,600\n", 24*day), 4)

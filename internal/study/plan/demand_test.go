@@ -15,6 +15,9 @@ import (
 // Eight jobs of one node arrive on each day of two weeks, and then only two. The weeks end with the last
 // submission, so the third has one of the busy days.
 func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus\n"
 	for day := range 28 {
 		log += strings.Repeat(fmt.Sprintf("%d,3,8\n", 24*day), 8-6*(day/14))

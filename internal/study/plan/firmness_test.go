@@ -32,6 +32,9 @@ func planUnder(t *testing.T, policy, text string, forbid ...string) *Plan {
 }
 
 func TestWhatOverturnsADecision(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = "cluster: {synthetic: {hosts: 1, gpus: 8, gpuModel: a100}}\nprices: {nodeHour: {a100: 10}}\n"
 	jobs := func(every, duration string) string {
 		return fmt.Sprintf("workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: %s, gpus: 8, duration: %s}]}\n", every, duration)
@@ -80,6 +83,9 @@ workload: {jobs: [{id: t, count: 100, submitEvery: 1h, gpus: 8, duration: 290m}]
 
 // The quota holds half of the jobs back, and the pool, which is too dear to use, doubles it.
 func TestAPlanThatRentsNothingNeedsThePoolsQuotasOnlyAsALastResort(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 900}]
 prices: {nodeHour: {default: 10}}

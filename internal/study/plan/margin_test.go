@@ -48,6 +48,9 @@ func TestOnlyANarrowMissIsWorthAnotherMonth(t *testing.T) {
 }
 
 func TestAPlanSizesTheOtherWeeksToo(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := dailySite(t, func(day int) (int, int) {
 		if 10 <= day && day < 17 {
 			return 5 * siteNodes, siteNodes
@@ -82,6 +85,9 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 }
 
 func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := dailySite(t, func(day int) (int, int) { return siteNodes + 2, []int{2, siteNodes}[day/15] })
 	got := strings.Join(answer.Texts(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Sentences), " ")
 	if !strings.HasSuffix(got, fmt.Sprintf("which takes at least %d nodes in all.", siteNodes+2)) {
@@ -133,6 +139,9 @@ func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
 
 // Each day, one user's jobs run one at a time. Those of another wait longer in all, for nodes.
 func TestALimitIsNamedAlthoughNodesLead(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
 	for day := range 30 {
 		log += fmt.Sprintf("%d,4,8,0,a\n%[1]d,4,8,4,a\n", 24*day)

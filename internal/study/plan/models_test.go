@@ -17,6 +17,9 @@ import (
 
 // Each day brings four jobs of 3 hours for the two H100 nodes, and one for the two A100 nodes.
 func TestAPurchaseOfOneModelHasThatModelsFigures(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,gpu_models\n"
 	for day := range 14 {
 		log += strings.Repeat(fmt.Sprintf("%d,3,8,h100\n", 24*day), 4) + fmt.Sprintf("%d,3,8,a100\n", 24*day)

@@ -15,6 +15,9 @@ import (
 )
 
 func TestAPlanThatKeepsTheClusterNamesStarvation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
@@ -39,6 +42,9 @@ policies: [gang]
 
 // In the log, only low is ever preempted.
 func TestAPlanForATierDoubtsUnshownVictims(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	rows := "submit_hours,duration_hours,gpus,priority_class,recorded_wait_hours,recorded_attempts\n"
 	for day := range 30 {
 		rows += fmt.Sprintf("%d,6,8,low,0,preempted:0+3600|completed:7200+21600\n", 24*day)

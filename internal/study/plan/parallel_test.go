@@ -13,6 +13,9 @@ import (
 
 // The two sites differ, so that the second choice makes runs of its own while the search for sizes goes on.
 func TestParallelChoiceAndSearchGiveTheSamePlan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	site := func(fields string) *study.Evaluator {
 		f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario

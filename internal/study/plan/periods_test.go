@@ -11,6 +11,9 @@ import (
 )
 
 func TestAPlanAfterARiseIsForTheLastWeeks(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus\n"
 	for day := range 84 {
 		log += strings.Repeat(fmt.Sprintf("%d,8,8\n", 24*day), siteNodes+2*(day/56))

@@ -40,6 +40,9 @@ func siteWithLog(t *testing.T, log string) (dir string) {
 }
 
 func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, policy := range []string{"backfill", "gang"} {
 		p := planSite(t, siteWithTiers(t), "policies: ["+policy+"]", 0, "tier.10.p95<=10m")
 		offer := p.Preemption
@@ -60,6 +63,9 @@ func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
 }
 
 func TestNoPreemptionIsOffered(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, c := range map[string]struct{ more, target string }{
 		"for all jobs":              {"", "p95<=10m"},
 		"without a purchase":        {"", "tier.10.p95<=4h"},
@@ -73,6 +79,9 @@ func TestNoPreemptionIsOffered(t *testing.T) {
 
 // One node would serve the high tier. The low one would fall behind there, but it keeps up on today's.
 func TestTheLowerTiersAreJudgedOnTheNodesOfThePlan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,priority\n"
 	for day := range 20 {
 		log += strings.Repeat(fmt.Sprintf("%d,12,8,0\n", 24*day), siteNodes)
@@ -102,6 +111,9 @@ func TestTheLowerTiersAreJudgedOnTheNodesOfThePlan(t *testing.T) {
 
 // Without time limits, backfill keeps the short jobs behind the large one, as in the log. Kueue lets them pass it.
 func TestAMoveGetsCreditForWhatATierGains(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,priority,recorded_wait_hours\n"
 	for day := range 20 {
 		log += fmt.Sprintf("%d,20,40,10,0\n%d,1,48,10,19\n", 24*day, 24*day+1)

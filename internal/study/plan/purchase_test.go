@@ -124,6 +124,9 @@ func TestPropertiesOfAPurchase(t *testing.T) {
 }
 
 func TestAPlanDoesNotBuyAtTheOptimisticEnd(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
 	option := planSite(t, dir, "", 0).Options[0]
 	for bound, suffices := range map[float64]bool{option.Wait.Low: false, option.Wait.Expected: false, option.Wait.High: true} {
@@ -178,6 +181,9 @@ func TestAChangeIsJudgedByTheNodesThatItSaves(t *testing.T) {
 
 // The gangs b and c block each other, but only late in the period, so that advise has nothing to choose a change by.
 func TestGangAdmissionComesBeforeNodesForTheOperatorsHour(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
 timing: logged
 notice: {after: 1h, action: suspend}
@@ -203,6 +209,9 @@ workload:
 
 // The queue a waits at its quota beside idle nodes. The record is two hours longer, so no size meets the target.
 func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,queue,recorded_wait_hours\n"
 	for job := range 240 {
 		log += fmt.Sprintf("%d,3,8,a,%d\n", job/6*24, 2+job%6*3)
@@ -243,6 +252,9 @@ func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
 }
 
 func TestARecordedMissIsNotInDoubt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.9, 1800)
 	today := planSite(t, dir, "", 0, "mean<=60h").Today
 	p := planSite(t, dir, "", 0, fmt.Sprintf("mean<=%.0fs", (*today.Simulated+*today.Recorded)/2))
@@ -277,6 +289,9 @@ func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 }
 
 func TestAPlanLeavesItsEvaluatorAsItIs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
 	today, base := siteFile(t, ""), siteFile(t, "scale: {demand: 1.2}")
 	e := &study.Evaluator{Base: base, Dir: dir}
@@ -338,6 +353,9 @@ func waitingUsersSite(t *testing.T) (dir string) {
 }
 
 func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const target = "p95<=30m"
 	dir := waitingUsersSite(t)
 	e := &study.Evaluator{Base: siteFile(t, ""), Dir: dir}
@@ -361,6 +379,9 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 
 // Such users keep every size up to ten nodes full, at a load of just above 1, but no more than twelve jobs ever wait.
 func TestUsersWhoWaitForTheirResultsOverloadNoCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planSite(t, waitingUsersSite(t), "", 0, "p95<=4h")
 	isOverloaded := func(o Option) bool { return o.Overloaded }
 	if p.Kind != answer.Buy || *p.Nodes.ToBuy > 2 || slices.ContainsFunc(p.Sizes, isOverloaded) {
@@ -369,6 +390,9 @@ func TestUsersWhoWaitForTheirResultsOverloadNoCluster(t *testing.T) {
 }
 
 func TestAPlanSaysWhyOutcomesAreUnknown(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _, _ := queuedSite(t, 1)
 	p := planSite(t, dir, "window: {from: 90d, to: 91d}", 0)
 	if p.Obstacle != UnknownOutcomes || !strings.Contains(p.Decision, "no job is submitted") || p.Reasons[0] != "Move or widen the window." {

@@ -119,6 +119,9 @@ func TestAPurchaseForQueuesIsWithinOneNodeOfTheBestDivision(t *testing.T) {
 
 // The queue a has one node. Its job of three has a recorded start in one log, and none in the other.
 func TestNoNodeIsBoughtForAJobThatReallyRan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const queues = "scale: {quotas: proportional}\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]"
 	for wait, toBuy := range map[string]int{"0": 0, "": 2} {
 		dir, log := t.TempDir(), "submit_hours,duration_hours,gpus,queue,recorded_wait_hours\n100.5,1,24,a,"+wait+"\n"

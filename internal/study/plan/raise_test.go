@@ -16,6 +16,9 @@ import (
 
 // The jobs were limited to six nodes, and the site has ten.
 func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.8, 0)
 	f, err := record.With(siteFile(t, "queues: [{name: a, quota: {gpu: 48}}]"), "cluster.synthetic.hosts", "10")
 	if err != nil {
@@ -46,6 +49,9 @@ func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
 
 // The jobs were limited to six nodes, and the site has twenty.
 func TestAPlanRaisesASmallShareOnlyAsFarAsItsTargetNeeds(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.8, 0)
 	f, err := record.With(siteFile(t, "queues: [{name: a, quota: {gpu: 48}}]"), "cluster.synthetic.hosts", "20")
 	if err != nil {
@@ -64,6 +70,9 @@ func TestAPlanRaisesASmallShareOnlyAsFarAsItsTargetNeeds(t *testing.T) {
 }
 
 func TestAPurchaseComesWithItsHeadroomAndWithChancesOrACaveat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	eightDays, _ := madeUpSite(t, 1, 0.8, 0)
 	month := dailySite(t, func(int) (jobs, atOnce int) { return 2 * siteNodes, siteNodes })
 	for dir, want := range map[string][2]float64{eightDays: {}, month: {0.5, 0.8}} {
@@ -80,6 +89,9 @@ func TestAPurchaseComesWithItsHeadroomAndWithChancesOrACaveat(t *testing.T) {
 }
 
 func TestThePurchaseOfAnOfferComesWithItsHeadroom(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 0.8, 0)
 	p := planSite(t, dir, "offers: [{name: cheap, gpus: 8, nodeHour: 5}]", 0, "p95<=1h")
 	bought := p.OwnedWithHeadroom.Bought()

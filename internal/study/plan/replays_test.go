@@ -44,6 +44,9 @@ func mixedLog(t *testing.T, seed, jitter uint64) string {
 }
 
 func TestTheRowsOfAPurchaseEndAtItsHeadroom(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planSite(t, mixedLog(t, 1, 0), "", 0, "p95<=1h")
 	got := lists.Map(p.Sizes, func(o Option) int { return o.Nodes })
 	needed, most := p.After.Nodes, *p.Nodes.WithHeadroom
@@ -58,6 +61,9 @@ func TestTheRowsOfAPurchaseEndAtItsHeadroom(t *testing.T) {
 }
 
 func TestTheChecksHaveTheReplaysOfThePlan(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := mixedLog(t, 1, 0)
 	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
 	if c, first := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.Wait == first {

@@ -50,6 +50,9 @@ func TestAPlanShowsNoSmallerClusterForAnAssumedScheduler(t *testing.T) {
 
 // The large job of each day really waited for an hour. Under kube-scheduler it waits for eight.
 func TestNoPlanRestsOnAnAssumedSchedulerThatWaitsFarLongerThanTheLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,1\n%d,1,16,0\n", 24*day, 24*day+1, 24*day+2, 24*day+16)

@@ -32,6 +32,9 @@ func TestAPurchaseOffersTheNodesThatMayDoAsAFirstStage(t *testing.T) {
 }
 
 func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir, _ := madeUpSite(t, 1, 1.5, 3*3600)
 	path := filepath.Join(dir, "jobs.csv")
 	started, err := os.ReadFile(path)

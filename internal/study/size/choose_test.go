@@ -293,6 +293,9 @@ offers: [{name: rack, gpus: 8, nodes: 10, nodeHour: 10}, {name: single, gpus: 8,
 
 // Four jobs come together, and two nodes start all of them within ten minutes.
 func TestAPoolThatIsGivenUpLosesItsQuota(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const scenario = `cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]}
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
 prices: {nodeHour: {default: 10}}

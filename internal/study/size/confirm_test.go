@@ -44,6 +44,9 @@ func TestASizeThatMeetsTheTargetByLuckIsNotBought(t *testing.T) {
 }
 
 func TestJobsWithoutGPUsDiluteNoReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	_, alone := sizeLog(t, 1, shortJobsFirst, "", "mean<=30m")
 	_, beside := sizeLog(t, 1, shortJobsFirst+strings.Repeat("12,0.01,0,a\n", 400), "", "mean<=30m")
 	if label(alone.Answer) != "3" || label(beside.Answer) != "3" {
@@ -73,6 +76,9 @@ func TestThePlainKeysKeepTheFirstReplay(t *testing.T) {
 }
 
 func TestOnlyTodaysSizeMayMissInItsFirstReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, replays := range []string{"", "replays: 5"} {
 		for today, want := range map[int]int{1: 3, 2: 2} {
 			a, _ := sizeLog(t, today, longJobsFirst, replays, "mean<=2h")
@@ -129,6 +135,9 @@ func burstsOf(jobs int) (rows string) {
 }
 
 func TestASizeForMoreDemandIsJudgedOnTheMeanOfItsDraws(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const more, wait = "scale: {demand: 1.25, samePeaks: true}", "wait.mean_seconds"
 	_, all := sizeLog(t, 6, burstsOf(6), more, "mean<=1s", func(q *Question) { q.Values, q.All = q.Values[:8], true })
 	p := pointOn(all, 7)

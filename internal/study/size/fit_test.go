@@ -81,6 +81,9 @@ func TestTheRangeHasRoomForAQueueBesideIdleOnes(t *testing.T) {
 
 // The queues a and b lack one node each, and the job of c needs sixteen.
 func TestALargeJobDoesNotCoarsenTheOtherQuotas(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const queues = "policies: [gang]\nscale: {quotas: proportional}\n" +
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}, {name: c, quota: {gpu: 8}}]\n"
 	_, f := sizeLog(t, 3, daily(2, "4,8,a")+daily(2, "4,8,b")+"12,12,136,c\n", queues, "p95<=1m")
@@ -92,6 +95,9 @@ func TestALargeJobDoesNotCoarsenTheOtherQuotas(t *testing.T) {
 
 // Today's two nodes do 1,920 GPU-hours, and the waits take a third node.
 func TestAJobBeyondTheClusterGetsNodesOnlyForEnoughWork(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for jobs, want := range map[string]struct {
 		nodes   int
 		outlier string

@@ -42,6 +42,9 @@ func TestABriefFollowsTheGrowthOfThePurchase(t *testing.T) {
 }
 
 func TestOnlyTheSearchOfAPlanLeavesOutUnreadLifetimes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for forPlan, want := range map[bool]int{false: 2, true: 0} {
 		var asked *Question
 		sizeLog(t, 2, daily(12, "1,8,a"), "record: {waits: {p95: 5h}}", "p95<=2h", func(q *Question) { asked = new(*q) })

@@ -73,6 +73,9 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 
 // Four jobs at once need twice the quota of their queue.
 func TestAPurchaseOfOneKindSaysToRaiseTheQuotas(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = `cluster: {nodes: [{name: old, count: 2, gpus: 8, gpuModel: a100}, {name: new, count: 2, gpus: 8, gpuModel: h100}]}
 policies: [gang]
 scale: {quotas: proportional}

@@ -52,6 +52,9 @@ func TestTheCheapestMix(t *testing.T) {
 }
 
 func TestTheCheapestMixOfAClusterThatOwnsNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	ask := func(rent float64, more string) *PolicyResult {
 		text := strings.Replace(fmt.Sprintf(dailyPeak, rent), "synthetic: {hosts: 6, gpus: 8}", "nodes: []", 1)
 		_, f := findAnswer(t, askOf(t, parse(t, text+more), []string{"nodes=1..16"}, "wait.max_seconds<=1m"))
@@ -67,6 +70,9 @@ func TestTheCheapestMixOfAClusterThatOwnsNothing(t *testing.T) {
 }
 
 func TestAMixSaysWhichKindOfNodeItTried(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const more = "prices: {nodeHour: {default: 10}}\n"
 	ask := func(cluster string) (*Answer, *PolicyResult) {
 		text := strings.Replace(fmt.Sprintf(dailyPeak, 30.0), "synthetic: {hosts: 6, gpus: 8}", cluster, 1)

@@ -58,6 +58,9 @@ func TestANewClusterIsBoughtWhole(t *testing.T) {
 }
 
 func TestTheFirstGuessDecidesNoSize(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const separate = twoTeams + "queues: [{name: small, quota: {gpu: 8}}, {name: large, quota: {gpu: 24}}]\n"
 	for _, guesses := range [][2]string{{"racks: 2, hosts: 2", "racks: 40, hosts: 2"}, {"hosts: 1", "hosts: 64"}} {
 		_, small := findAnswer(t, askAsSize(t, "cluster: {synthetic: {gpus: 8, "+guesses[0]+"}}\n"+separate, nil))

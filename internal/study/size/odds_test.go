@@ -18,6 +18,9 @@ func mornings(days int) (rows string) {
 }
 
 func TestOnlyAMeasuredKindOfQuestionGetsAChance(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const pool = "prices: {gpuHour: {default: 1}}\nrented: [{name: cloud, gpus: 8, nodeHour: 100, max: 4}]"
 	for name, c := range map[string]struct {
 		nodes, days        int

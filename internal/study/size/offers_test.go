@@ -47,6 +47,9 @@ func wantDetail(t *testing.T, f *PolicyResult, part string) {
 }
 
 func TestOffersComeCheapestFirst(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const speeds = "reference: {gpuModel: a100}\nspeeds: {a100: 1, NVIDIA-H100-80GB: 2}\n"
 	for price, want := range map[float64]string{20: "new: 4 for 80, old: 8 for 96", 30: "old: 8 for 96, new: 4 for 120"} {
 		f, got := offersOf(t, evenJobs+speeds+fmt.Sprintf(twoOffers, price))
@@ -138,6 +141,9 @@ offers: [{name: small, gpus: 4, nodeHour: 1}, {name: large, gpus: 8, nodeHour: 1
 
 // The jobs need A100s, so no number of the offer's nodes helps.
 func TestAPurchaseThatSufficesLeadsAnOfferThatDoesNot(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	f, _, _ := choiceOf(t, `cluster: {nodes: [{name: a, count: 7, gpus: 8, gpuModel: a100}, {name: v, gpus: 8, gpuModel: v100}]}
 workload: {jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 630m, gpuModels: [a100]}]}
 policies: [gang]

@@ -56,6 +56,9 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 }
 
 func TestTheHeadroomOfAnOfferIsAShareOfAllGPUs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const speeds = "\nreference: {gpuModel: a100}\nspeeds: {a100: 1, b200: 2}"
 
 	// Today's 8 nodes have 64 GPUs, and the jobs need 128. A headroom of 20 % takes 153.6, and so 89.6 more than today's.

@@ -60,6 +60,9 @@ workload: {jobs: [{id: j, count: 100, submitEvery: 2h, gpus: 8, duration: 5h, gp
 }
 
 func TestABurstIsNamedBesideAPool(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const pool = "prices: {nodeHour: {default: 10}}\nrented: [{name: cloud, gpus: 8, nodeHour: 50, max: "
 	if _, f := sizeLog(t, 2, daily(2, "4,8,a")+strings.Repeat("252,1,8,a\n", 20), pool+"2}]", "max<=30m"); f.Burst == nil || f.Burst.Jobs != 20 {
 		t.Errorf("%+v: %q", f.Burst, f.Sentences)

@@ -294,6 +294,9 @@ func TestDemandGrowsFromTheEndOfTheChosenPeriod(t *testing.T) {
 }
 
 func TestOnlyTheLatestWeeksOfASteadySiteGiveAChance(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	steady := quarterOf(steadily)
 	for name, c := range map[string]struct {
 		rows      string
@@ -336,6 +339,9 @@ func TestAScheduleKeepsTheRaisedQuotas(t *testing.T) {
 }
 
 func TestAScheduleStartsFromTheLastWeeksEvenWithoutAClearRise(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	rows := quarterOf(func(day int) int { return 3 + day/76 })
 	for through, wantPeriod := range map[string]bool{"": false, "30d": true} {
 		r := sizeQuarter(t, rows, "mean<=10m", growthOf(t, "1%", through))

@@ -11,6 +11,9 @@ import (
 )
 
 func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	// Four jobs of a node each come together, and a hundred small ones later, one at a time. So one node meets
 	// the p95 of all jobs, and four that of the large ones.
 	rows := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,3600,8\n", 4)

@@ -10,6 +10,9 @@ import (
 
 // Each day, 16 jobs of one GPU arrive at two nodes, which have eight CPUs and 8 GiB for each GPU.
 func TestAPurchaseNamesTheResourceThatDecidesIt(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		jobs, cores, gibibytes int
 		columns                string

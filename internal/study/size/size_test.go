@@ -239,6 +239,9 @@ policies: [gang]
 
 // Enough seeds pass at the answer, which does not depend on parallelism.
 func TestSeedsAndWorkers(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	var outputs []string
 	for _, parallel := range []int{1, 2, 8} {
 		q := askOf(t, parse(t, `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
@@ -287,6 +290,9 @@ until: 3d
 
 // Resizing the declared cluster also changes a synthetic load, which gives a warning.
 func TestChangingDemandWarns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	q := newQuestion(t, "office.yaml", []string{"cluster.synthetic.hosts=4..5"}, "wait.p95_seconds<=2h")
 	q.Labels = []string{"gang"}
 	a, _ := findAnswer(t, q)

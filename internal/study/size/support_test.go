@@ -17,6 +17,9 @@ func hourly(hours, jobs int, queues ...string) (rows string) {
 }
 
 func TestWhichLogsSupportAPurchase(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		name, rows, more, target string
 		want                     Obstacle

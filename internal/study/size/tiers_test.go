@@ -39,6 +39,9 @@ func sizeTiers(t *testing.T, fields, target string, rows ...[4]int) *PolicyResul
 }
 
 func TestTheLoadOfATarget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	// The higher tier has a twelfth of a node, and the lower one two and a half nodes.
 	scavenged := [][4]int{{0, 20, 8, 0}, {0, 20, 8, 0}, {0, 20, 8, 0}, {21, 2, 8, 1}}
 	// On one node, the job of 14 hours never fits between two that preempt it.

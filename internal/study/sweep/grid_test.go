@@ -46,6 +46,9 @@ func TestOnlySeveralAxesWithManyCellsGetAGrid(t *testing.T) {
 }
 
 func TestEachOfTwelveCellsHasARowEvenBesideTheRecommendedOnes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		nodes             string
 		hasGrid, hasCells bool

@@ -172,6 +172,9 @@ func drawnSweep(random *rand.Rand, axes []Axis, hours func(map[string]string) fl
 }
 
 func TestTheOrderOfAxesAndValuesChangesNoNamedCellAndNoHeadlineDeniesACell(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	all := []Axis{
 		axisOn("policy", "gang", "per-pod"), axisOn("a", "1", "2", "3"), axisOn("b", "x", "y"), axisOn(uplinks, "4", "2"),
 		sizeAxis("a100", "6", "4", "8"), sizeAxis("h100", "8", "10", "12"), axisOn("scale.demand", "1", "2"),

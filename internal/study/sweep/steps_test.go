@@ -133,6 +133,9 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 
 // The last job of the log would, repeated, hold one of the two nodes from the start.
 func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	t.Chdir(t.TempDir())
 	for hours, want := range map[int]string{1: "", 100: "If the cluster started empty"} {
 		log := "submit_seconds,duration_seconds,gpus\n"
@@ -228,6 +231,9 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
 func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_seconds,duration_seconds,gpus,tenant\n"
 	for day := range 20 {
 		log += strings.Repeat(fmt.Sprintf("%d,14400,8,heavy\n", day*86400), 7)

@@ -37,6 +37,9 @@ func TestALogThatSizeRefusesGetsNoSize(t *testing.T) {
 }
 
 func TestTheLargestDemandThatMeetsTheTargetIsNamed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 40, submitEvery: 1h}]}"
 	for axis, want := range map[string]string{"scale.load: [1, 1.5, 3]": "1.5", `"workload.jobs[0].submitEvery": [20m, 40m, 1h]`: "40m"} {
 		if got := verdictsOf(sweepForTarget(t, jobs, axis, "p95<=30m"))[0].Chosen; got != want {
@@ -46,6 +49,9 @@ func TestTheLargestDemandThatMeetsTheTargetIsNamed(t *testing.T) {
 }
 
 func TestAVerdictQuotesTheTargetThatIsMissed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const jobs = `{jobs: [{id: a, tenant: often, gpus: 1, duration: 10m, count: 80, submitEvery: 1h},
   {id: b, tenant: rare, gpus: 8, duration: 2h, count: 3, submit: 30h, submitEvery: 1m}]}`
 	const met, missed = "p50<=1h", "tenant.rare.wait.p95_seconds<=10m"
@@ -57,6 +63,9 @@ func TestAVerdictQuotesTheTargetThatIsMissed(t *testing.T) {
 }
 
 func TestOnlyAnEstimateOfSeveralSeedsIsAMedian(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for arrivals, want := range map[string]bool{"": false, ", arrivals: random": true} {
 		workload := "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h" + arrivals + "}]}"
 		s := sweepForTarget(t, workload, "nodes: [2, 3]", "p95<=30m")
@@ -67,6 +76,9 @@ func TestOnlyAnEstimateOfSeveralSeedsIsAMedian(t *testing.T) {
 }
 
 func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h, arrivals: random}]}"
 	for axes, want := range map[string][2]int{"nodes: [2, 3]": {9, 10}, "nodes: [2, 3], seed: [1, 2, 3]": {3, 3}} {
 		e := sweepForTarget(t, jobs, axes, "p95<=30m").Estimates[0]
@@ -77,6 +89,9 @@ func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
 }
 
 func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: %s, count: 200, submitEvery: 4h, arrivals: random}, {id: serve, gpus: 8, duration: 365d}]}"
 	for duration, want := range map[string]bool{"1h": false, "20h": true} {
 		s := sweepForTarget(t, fmt.Sprintf(jobs, duration), "nodes: [2, 3], seed: [1]", "p95<=30m")

@@ -22,6 +22,9 @@ func needsOf(r *Review) map[string]Need {
 }
 
 func TestANeedKeepsTodaysDelaysWhetherOrNotACellHasThem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	want := map[string]Need{"2": {MoreThan: 3, AtMost: 4, Unit: "node"}, "3": {MoreThan: 4, AtMost: 6, Unit: "node"}}
 	for _, vary := range [][]string{
 		{"nodes=2,3,4,6", "demand=1,2,3"},

@@ -69,6 +69,9 @@ func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
 
 // Queue a needs two nodes, which its half of the cluster has from four on.
 func TestADecisionHasOnlyASizeThatMeetsTheTarget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for axes, want := range map[string]answer.Kind{"nodes: [2, 3]": answer.OutOfReach, "nodes: [1, 2]": answer.OutOfReach, "nodes: [2, 4]": answer.Buy} {
 		r := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m", Question{DeclinesSteps: true}))
 		ruling := r.rulingOn(r.verdicts[0])
@@ -80,6 +83,9 @@ func TestADecisionHasOnlyASizeThatMeetsTheTarget(t *testing.T) {
 
 // One queue has one of eight nodes as its quota, and needs three at once.
 func TestATargetSaysHowFarASweepRaisesASmallShare(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	log := "submit_hours,duration_hours,gpus,queue\n"
 	for hour := 0; hour < 21*24; hour += 4 {
 		log += strings.Repeat(fmt.Sprintf("%d,1,8,a\n", hour), 3)
@@ -108,6 +114,9 @@ func TestAPurchaseAmongPoliciesHasTheChangesOfTodaysBesideItsSize(t *testing.T) 
 }
 
 func TestASweepGivesTheChanceOfTheSizeThatItNames(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for target, want := range map[string]float64{"p95<=10m": 0.5, "mean<=1m": 0} {
 		s := sweepOfLentQuota(t, "nodes: [2, 4]", target)
 		f, err := s.Finding(s.AllCells())
@@ -122,6 +131,9 @@ func TestASweepGivesTheChanceOfTheSizeThatItNames(t *testing.T) {
 }
 
 func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4, 8], demand: [1, 2]", "p95<=10m"))
 	first := r.replies()[0]
 
@@ -158,6 +170,9 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 }
 
 func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for name, c := range map[string]struct {
 		sweep *Sweep
 		want  bool

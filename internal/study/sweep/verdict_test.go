@@ -72,6 +72,9 @@ func shuffled[T any](random *rand.Rand, all []T) []T {
 }
 
 func TestVerdictsIgnoreTheOrderAndRejectNoEqualOfAWinner(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	all := []Axis{
 		axisOn("policy", "per-pod", "gang", "gang-topology"), axisOn("ties", "first", "random"), axisOn(uplinks, "2", "4", "8"),
 		axisOn("fabric.profile", "a", "b", "c"), axisOn("nodes", "8", "12", "16"), axisOn("scale.demand", "1", "2"),
@@ -175,6 +178,9 @@ func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
 }
 
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], %s
   waitForPodsReady: {timeout: 1m, requeuingStrategy: {backoffLimitCount: 2}}, workload: {jobs: [{id: j, gpus: 16, duration: 1h}]}}`
 	for timing, want := range map[string]string{

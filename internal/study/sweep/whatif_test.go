@@ -16,6 +16,9 @@ const twoTeams = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic:
 workload: {jobs: [{id: a, tenant: a, gpus: 8, submit: 1h, duration: 1h}, {id: b, tenant: b, gpus: 8, submit: 1h, duration: 1h}]}}`
 
 func TestTheHarshestValueIsSetAgainstToday(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct {
 		vary               []string
 		waitHours          float64

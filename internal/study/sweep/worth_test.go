@@ -36,6 +36,9 @@ func wantWorth(t *testing.T, s *Sweep, moreThan, atMost int) {
 
 // With packing, the small pods share one node, so two nodes start every job at once.
 func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "it takes at most 2 nodes")
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"), "needs at most 2 nodes", "Packing alone")
@@ -76,6 +79,9 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
 func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const strict = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
@@ -102,6 +108,9 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 
 // The small jobs, which borrowing helps, have next to none of the work.
 func TestAGainInTheJobDelayAloneIsWorthNoNodeByTheWorkDelay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	const queues = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 63}}, {name: b, quota: {gpu: 1}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 30, submit: 30h, gpus: 1, duration: 10m}]}}`
@@ -135,6 +144,9 @@ func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 }
 
 func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for axis, want := range map[string][]int{"nodes=2,10": {2, 4, 6, 8, 10}, "nodes=2,4": {2, 4, 5, 6, 8}, "nodes=2,4,5": nil} {
 		s := storedSweep(t, spreadPods, axis)
 		f, err := s.Finding(s.AllCells())

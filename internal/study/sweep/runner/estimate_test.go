@@ -77,6 +77,9 @@ func TestATargetJudgesTheCellsWithoutRunningThemAgain(t *testing.T) {
 
 // In the log, only low is ever preempted.
 func TestATargetOnATierDoubtsUnshownVictims(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	rows := "submit_hours,duration_hours,gpus,priority_class,recorded_wait_hours,recorded_attempts\n"
 	for day := range 30 {
 		rows += fmt.Sprintf("%d,6,8,low,0,preempted:0+3600|completed:7200+21600\n", 24*day)

@@ -109,6 +109,9 @@ func TestMergeOfForeignCells(t *testing.T) {
 
 // A shard's damaged cell is named, and not copied over a good one.
 func TestMergeOfDamage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	a, b := shardOf(t, p, 0, 2), shardOf(t, p, 1, 2)
 	corrupt(t, filepath.Join(b, sweep.CellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })
@@ -132,6 +135,9 @@ func TestMergePrunesLeftovers(t *testing.T) {
 
 // A rejected merge creates nothing and keeps existing results.
 func TestRefusedMergeWritesNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	b := shardOf(t, p, 1, 2)
 	corrupt(t, filepath.Join(b, sweep.CellsDir, p.tasks[1].id, "summary.json"), func(data []byte) []byte { return data[:20] })

@@ -67,6 +67,9 @@ func drawStudy(t *rapid.T) string {
 
 // Merged output equals that of one process for any shard count, order, interruption and folders.
 func TestShardsMergeToTheSameBytes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	base := t.TempDir()
 	rapid.Check(t, func(rt *rapid.T) {
 		matrix := drawStudy(rt)
@@ -347,6 +350,9 @@ func TestMetricsAreThoseOfAComparison(t *testing.T) {
 
 // runs.parquet matches the index, and the data set has all jobs in their partitions.
 func TestTables(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	dir := finished(t, planOf(t, small), 0)
 	s, err := sweep.Read(dir)
 	if err != nil {
@@ -496,6 +502,9 @@ func TestInputThatChanges(t *testing.T) {
 
 // Progress counts from zero to the total in steps of one.
 func TestProgress(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	p := planOf(t, small)
 	var seen []int
 	o := Options{Dir: t.TempDir(), Progress: func(now Progress) { seen = append(seen, now.Done) }}

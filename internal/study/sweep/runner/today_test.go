@@ -12,6 +12,9 @@ import (
 )
 
 func TestOnlyTheScenarioAsWrittenMustMatchItsLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	// These are the waits of one node. On two, no job waits.
 	const rows = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,36000,8,1\nb,0,36000,8,36001\n"
 	log := filepath.Join(t.TempDir(), "jobs.csv")
@@ -140,6 +143,9 @@ func restLeadsOnIdleCluster(t *testing.T, scale, axis string, targets ...string)
 }
 
 func TestTheLogIsCheckedWhicheverCellsAreSwept(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
 	for _, c := range []struct{ scale, axis string }{
 		{"", "nodes: [2, 3]"}, {"", "nodes: [3, 4]"}, {"demand: 1.3", "nodes: [2, 3]"}, {"", "scale.demand: [1.3, 1.5]"},
 	} {
