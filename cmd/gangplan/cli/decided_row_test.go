@@ -106,7 +106,7 @@ func TestAStoredSizeThatKeepsItsNodesRecommendsThem(t *testing.T) {
 	told := read.Answer()
 	marked := slices.IndexFunc(told.Screen(answer.Text).Table.Rows, func(row answer.Row) bool { return row.Advised })
 	if rows := told.Result().Rows; len(advisedRowsOf(told.Result())) != 1 || marked < 0 || !rows[marked].Advised || rows[marked].Nodes != 6 {
-		t.Errorf("the table marks row %d of %+v, want that of 6 nodes", marked, rows)
+		t.Errorf("the table marks row %d of %+v, want the row of 6 nodes", marked, rows)
 	}
 }
 

@@ -34,7 +34,7 @@ func (f *todayFlags) selectToday(s *scenario.Scenario) error {
 	return record.SelectToday(s, f.policy)
 }
 
-// checkScenarios makes sure that the scenarios which --out writes can name their inputs, and do not replace that of -f or spoil a dump.
+// checkScenarios makes sure that the scenarios which --out writes can name their inputs, and do not replace the scenario of -f or spoil a dump.
 func (f *todayFlags) checkScenarios(cmd *cobra.Command, paths ...string) error {
 	if f.out == "" {
 		return nil

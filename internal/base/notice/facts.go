@@ -149,7 +149,7 @@ var factNotes = map[FactCode]Note{
 	FactSinceQuotaChange: Warning(WhatIfTerms, "the quota of "+field+" last changed on "+value+", so the what-if begins then, and the figures are those of the later jobs"),
 	FactRecentQuotaChange: Doubt("recent-quota-change", "the time is too short to judge another quota for "+field+": its quota last changed "+value).
 		WithRemedy(". ", "Use a log with a week or more after that change"),
-	FactLaterQuotas: Doubt("later-quotas", "these figures leave out the quotas that began only after the log ended, which are those of "+value).
+	FactLaterQuotas: Doubt("later-quotas", "the figures leave out these quotas, which began only after the log ended: "+value).
 		WithRemedy(". ", "To try such a quota on the logged jobs, give --set quota.NAME=GPUS"),
 	FactSharedRetries: Assumption("shared-retries", "the queues share a cohort in which they cannot borrow, so Kueue retries a job that found no nodes when any team's job ends").
 		WithRemedy("; ", "if your queues have no cohort, give their manifests or a dump"),
