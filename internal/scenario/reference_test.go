@@ -49,6 +49,20 @@ func TestReference(t *testing.T) {
 	}
 }
 
+func TestEveryFieldHasAMeaning(t *testing.T) {
+	docs := readComments(t)
+	for _, typ := range structsUnder(reflect.TypeFor[matrix.Study](), structsUnder(reflect.TypeFor[file.File](), nil)) {
+		if _, lacksTable := describedElsewhere[typ]; lacksTable || strings.HasPrefix(typ.Name(), "Seen") {
+			continue
+		}
+		for _, f := range file.SchemaOf(typ).Fields {
+			if docs.field(typ, &f).meaning == "" {
+				t.Errorf("the comment of the field %s of %s has no meaning", f.Name, typ.Name())
+			}
+		}
+	}
+}
+
 // comments maps "Type" and "Type.Field" to their Go comments.
 type comments map[string]string
 

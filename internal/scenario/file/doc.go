@@ -17,7 +17,7 @@
 //
 // An omitted field is zero or nil and selects the default. TestReference of package scenario
 // generates docs/reference/scenario.md and the JSON Schemas from the comments of those types.
-// A field comment has the form "meaning; one of a, b; default: x"; each part is optional. The first
+// A field comment has the form "meaning; one of a, b; default: x"; only the meaning is required. The first
 // listed value is the default unless another is stated.
 //
 // # Files

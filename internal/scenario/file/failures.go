@@ -6,9 +6,9 @@ package file
 type Event struct {
 	At   Moment `yaml:"at,required"` // from time 0, or a date (see startDate); in any order, after the job's submit
 	Do   string `yaml:"do,required"` // the action
-	Node string `yaml:"node"`
-	Job  string `yaml:"job"`
-	Pod  *int32 `yaml:"pod"` // rank
+	Node string `yaml:"node"`        // the name of the node that the action concerns
+	Job  string `yaml:"job"`         // the id of the job that the action concerns
+	Pod  *int32 `yaml:"pod"`         // rank
 
 	Nodes  string `yaml:"nodes"`  // a hostlist, whose names may end in `*`
 	Domain string `yaml:"domain"` // its name, or its path as in `zone-0/rack-3`
@@ -52,8 +52,8 @@ type FailureRate struct {
 	MeanUptime Duration  `yaml:"meanUptime,positive"` // from a repair to the next failure, at least 1m
 	MeanRepair *Duration `yaml:"meanRepair"`          // required with meanUptime. 0 only interrupts the jobs
 
-	UptimeDistribution *Distribution `yaml:"uptimeDistribution"` // default: exponential
-	RepairDistribution *Distribution `yaml:"repairDistribution"` // default: exponential
+	UptimeDistribution *Distribution `yaml:"uptimeDistribution"` // how the times between failures vary; default: exponential
+	RepairDistribution *Distribution `yaml:"repairDistribution"` // how the times of repairs vary; default: exponential
 
 	// how many repairs can be under way at once. meanRepair then leaves out the wait for a crew; default: unlimited
 	Crews int32 `yaml:"crews,positive"`
@@ -61,7 +61,7 @@ type FailureRate struct {
 
 // Distribution gives the spread of a random time around its mean.
 type Distribution struct {
-	Name string `yaml:"name,required,short"` // one of exponential, weibull, lognormal, fixed
+	Name string `yaml:"name,required,short"` // the kind of distribution; one of exponential, weibull, lognormal, fixed
 	// 0.2 to 5. Weibull's k, which is required, or the standard deviation of the logarithm; default: 1
 	Shape float64 `yaml:"shape,positive"`
 }

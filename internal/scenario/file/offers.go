@@ -15,9 +15,9 @@ import (
 // cheapest purchase. The new nodes take labels, taints, partitions, and CPU and memory per GPU from
 // one of today's nodes, if possible of the same GPU model.
 type Offer struct {
-	Name     string `yaml:"name,required"`
+	Name     string `yaml:"name,required"` // identifies the offer in the answer
 	GPUs     int    `yaml:"gpus,required"` // of one node
-	GPUModel string `yaml:"gpuModel"`      // default: that of today's nodes
+	GPUModel string `yaml:"gpuModel"`      // the model of its GPUs; default: that of today's nodes
 	// sold together, as one rack; default: 1
 	Nodes int `yaml:"nodes,positive" json:",omitzero"`
 	// the full cost of one node for one hour, whether it works or not

@@ -4,10 +4,10 @@ package file
 // launch to removal. Its nodes take labels, taints, partitions, racks, and CPU and memory per GPU from an
 // owned node, if possible of the same GPU model.
 type RentedPool struct {
-	Name     string  `yaml:"name,required"`
+	Name     string  `yaml:"name,required"`     // identifies the pool in results
 	Max      int     `yaml:"max,required"`      // the most nodes at once
 	GPUs     int     `yaml:"gpus,required"`     // of one node
-	GPUModel string  `yaml:"gpuModel"`          // default: that of the owned nodes
+	GPUModel string  `yaml:"gpuModel"`          // the model of its GPUs; default: that of the owned nodes
 	NodeHour float64 `yaml:"nodeHour,required"` // the price of one node for one hour
 
 	// added to those of the owned node, as for a flavor
@@ -28,6 +28,6 @@ type RentedPool struct {
 
 // Stock is how many nodes of a pool can exist at once, until the next entry. Before the first it is max.
 type Stock struct {
-	At    Moment `yaml:"at,required"` // from time 0, or a date (see startDate)
-	Nodes int    `yaml:"nodes,required"`
+	At    Moment `yaml:"at,required"`    // from time 0, or a date (see startDate)
+	Nodes int    `yaml:"nodes,required"` // the most nodes that the pool can have from then on
 }

@@ -9,8 +9,8 @@ import (
 
 // RunTime is one duration, or a log-normal one that the seed draws for each copy of a job.
 type RunTime struct {
-	Median Duration `yaml:"median,required,short"`
-	P99    Duration `yaml:"p99,positive"` // at least median; default: every copy takes the median
+	Median Duration `yaml:"median,required,short"` // half of the copies run for at most this time
+	P99    Duration `yaml:"p99,positive"`          // at least median; default: every copy takes the median
 }
 
 // IsDrawn reports whether the copies differ.

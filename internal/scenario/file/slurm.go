@@ -11,17 +11,17 @@ import (
 // drains. Names and defaults are those of slurm.conf and sacctmgr. Times count from the first
 // submission of the log, whichever part of it is simulated.
 type Slurm struct {
-	Scheduler  SlurmScheduler  `yaml:"scheduler"`
-	Priority   SlurmPriority   `yaml:"priority"`
-	Preemption SlurmPreemption `yaml:"preemption"`
-	Topology   SlurmTopology   `yaml:"topology"`
+	Scheduler  SlurmScheduler  `yaml:"scheduler"`  // how often the schedulers run, and how many jobs they try
+	Priority   SlurmPriority   `yaml:"priority"`   // the order in which jobs are tried
+	Preemption SlurmPreemption `yaml:"preemption"` // whether jobs evict others, and how
+	Topology   SlurmTopology   `yaml:"topology"`   // how the switches decide the choice of nodes
 
-	Partitions   []SlurmPartition   `yaml:"partitions"` // default: one with all nodes
-	QOS          []SlurmQOS         `yaml:"qos"`
-	Accounts     []SlurmAccount     `yaml:"accounts"` // accounts and users that only jobs name get one share and no limits
-	Reservations []SlurmReservation `yaml:"reservations"`
-	Drains       []SlurmDrain       `yaml:"drains"`
-	NodeWeights  []SlurmNodeWeight  `yaml:"nodeWeights"` // default: 1 for every node
+	Partitions   []SlurmPartition   `yaml:"partitions"`   // the sets of nodes to which jobs are submitted; default: one with all nodes
+	QOS          []SlurmQOS         `yaml:"qos"`          // the qualities of service, with their priorities and limits
+	Accounts     []SlurmAccount     `yaml:"accounts"`     // accounts and users that only jobs name get one share and no limits
+	Reservations []SlurmReservation `yaml:"reservations"` // nodes that are kept for certain jobs for a time
+	Drains       []SlurmDrain       `yaml:"drains"`       // nodes that take no new jobs for a time
+	NodeWeights  []SlurmNodeWeight  `yaml:"nodeWeights"`  // the order in which jobs take nodes; default: 1 for every node
 
 	// gives the other policies [flavors, queues and priorities](../guides/slurm.md#what-if-we-move-to-kueue) for these rules
 	MapToQueues bool `yaml:"mapToQueues"`
@@ -60,7 +60,7 @@ type SlurmSeen struct {
 
 // SlurmScheduler holds SchedulerType and SchedulerParameters.
 type SlurmScheduler struct {
-	Type string `yaml:"type"` // one of backfill, builtin
+	Type string `yaml:"type"` // builtin runs only the main scheduler, without backfill; one of backfill, builtin
 	// between runs of the main scheduler over the whole queue; default: 1m
 	SchedInterval Duration `yaml:"schedInterval,positive"`
 	// least time from one run of the main scheduler to one for new jobs; default: 3s
@@ -86,15 +86,15 @@ type SlurmScheduler struct {
 
 // SlurmPriority configures priority/multifactor. Without weights, jobs go in order of submission.
 type SlurmPriority struct {
-	WeightAge       uint32       `yaml:"weightAge"`
-	WeightAssoc     uint32       `yaml:"weightAssoc"`
+	WeightAge       uint32       `yaml:"weightAge"`       // the weight of the time that a job has waited
+	WeightAssoc     uint32       `yaml:"weightAssoc"`     // the weight of the priority of the job's user or account
 	WeightFairShare uint32       `yaml:"weightFairShare"` // of the fair tree
-	WeightJobSize   uint32       `yaml:"weightJobSize"`
-	WeightPartition uint32       `yaml:"weightPartition"`
-	WeightQOS       uint32       `yaml:"weightQOS"`
-	WeightTRES      SlurmWeights `yaml:"weightTRES"` // of the job's share of each resource of its partition
+	WeightJobSize   uint32       `yaml:"weightJobSize"`   // the weight of the job's size
+	WeightPartition uint32       `yaml:"weightPartition"` // the weight of the partition's priorityJobFactor
+	WeightQOS       uint32       `yaml:"weightQOS"`       // the weight of the priority of the job's QOS
+	WeightTRES      SlurmWeights `yaml:"weightTRES"`      // of the job's share of each resource of its partition
 
-	FavorSmall    bool      `yaml:"favorSmall"`
+	FavorSmall    bool      `yaml:"favorSmall"`          // weightJobSize favours small jobs instead of large jobs
 	MaxTRES       bool      `yaml:"maxTRES"`             // billing is the largest weighted resource, not their sum
 	MaxAge        Duration  `yaml:"maxAge,positive"`     // wait that earns the full age weight; default: 7d
 	DecayHalfLife *Duration `yaml:"decayHalfLife"`       // of usage, 0 disables decay; default: 7d
@@ -104,17 +104,17 @@ type SlurmPriority struct {
 
 // SlurmWeights has a factor for each trackable resource. In billing, that of memory is per GiB, and none is negative.
 type SlurmWeights struct {
-	CPU    float64 `yaml:"cpu,signed"`
-	Memory float64 `yaml:"memory,signed"`
-	Node   float64 `yaml:"node,signed"`
-	GPU    float64 `yaml:"gpu,signed"`
+	CPU    float64 `yaml:"cpu,signed"`    // the factor of the CPUs
+	Memory float64 `yaml:"memory,signed"` // the factor of the memory
+	Node   float64 `yaml:"node,signed"`   // the factor of the nodes
+	GPU    float64 `yaml:"gpu,signed"`    // the factor of the GPUs
 
 	GPUTypes map[string]float64 `yaml:"gpuTypes" json:",omitzero"` // GPU model: its factor, which adds to gpu
 }
 
 // SlurmPreemption holds the settings of the whole cluster.
 type SlurmPreemption struct {
-	Type       string   `yaml:"type"`       // one of none, qos, partition_prio
+	Type       string   `yaml:"type"`       // whether the QOS or the partition's priorityTier decides who may evict whom; one of none, qos, partition_prio
 	Mode       string   `yaml:"mode"`       // what happens to a victim; one of requeue, cancel, off
 	ExemptTime Duration `yaml:"exemptTime"` // a job that has run for less is no victim; default: 0
 	// for which a requeued job is not eligible: cred_expire and a second; default: 2m1s
@@ -127,7 +127,7 @@ type SlurmPreemption struct {
 // SlurmTopology says how the levels of the cluster decide the choice of nodes. The lowest level
 // above the host holds the leaf switches or base blocks.
 type SlurmTopology struct {
-	Plugin string `yaml:"plugin,short"` // one of none, tree, block
+	Plugin string `yaml:"plugin,short"` // as TopologyPlugin in slurm.conf; one of none, tree, block
 	Within string `yaml:"within"`       // level whose domains no switch joins, so that no job spans them
 	// nodes of a base block and of each larger one, under block; default: the largest domain of each level
 	BlockSizes []int `yaml:"blockSizes" json:",omitzero"`
@@ -135,25 +135,25 @@ type SlurmTopology struct {
 
 // SlurmPartition is a set of nodes with the rules for its jobs.
 type SlurmPartition struct {
-	Name string `yaml:"name,required"`
+	Name string `yaml:"name,required"` // by which jobs choose the partition
 	// a hostlist such as `gpu[01-04]`, which includes the copies that `count` and `scale.cluster` make; default: all
 	Nodes   string `yaml:"nodes"`
 	Default bool   `yaml:"default"` // takes the jobs that name none; default: the first
 	Down    bool   `yaml:"down"`    // starts no jobs
 
-	PriorityTier      *uint16 `yaml:"priorityTier"`      // default: 1
-	PriorityJobFactor *uint16 `yaml:"priorityJobFactor"` // default: 1
+	PriorityTier      *uint16 `yaml:"priorityTier"`      // the jobs of a higher tier are tried first, whatever their priority; default: 1
+	PriorityJobFactor *uint16 `yaml:"priorityJobFactor"` // its part in a job's priority, for weightPartition; default: 1
 	QOS               string  `yaml:"qos"`               // whose limits its jobs have too
 
 	DefaultTime Duration `yaml:"defaultTime,positive"` // of a job that requests none; default: maxTime
-	MaxTime     Duration `yaml:"maxTime,positive"`     // default: unlimited
-	MinNodes    int64    `yaml:"minNodes"`
-	MaxNodes    int64    `yaml:"maxNodes,positive"` // default: unlimited
+	MaxTime     Duration `yaml:"maxTime,positive"`     // the longest time that a job may request; default: unlimited
+	MinNodes    int64    `yaml:"minNodes"`             // the fewest nodes that a job may request
+	MaxNodes    int64    `yaml:"maxNodes,positive"`    // the most nodes that a job may request; default: unlimited
 
 	AllowAccounts []string `yaml:"allowAccounts"` // with the accounts below them; default: all
-	DenyAccounts  []string `yaml:"denyAccounts"`
-	AllowQOS      []string `yaml:"allowQOS"` // default: all
-	DenyQOS       []string `yaml:"denyQOS"`
+	DenyAccounts  []string `yaml:"denyAccounts"`  // the accounts whose jobs may not run here
+	AllowQOS      []string `yaml:"allowQOS"`      // only jobs with one of these QOS may run here; default: all
+	DenyQOS       []string `yaml:"denyQOS"`       // jobs with one of these QOS may not run here
 
 	PreemptMode    string       `yaml:"preemptMode"`               // under partition_prio; one of cluster, requeue, cancel, off
 	GraceTime      Duration     `yaml:"graceTime"`                 // for which a victim runs on, under partition_prio
@@ -164,33 +164,33 @@ type SlurmPartition struct {
 // SlurmQOS is a quality of service. Limits that are not given do not apply. A job that names no QOS
 // gets its user's default, else the one called normal.
 type SlurmQOS struct {
-	Name     string `yaml:"name,required"`
-	Priority uint32 `yaml:"priority"`
+	Name     string `yaml:"name,required"` // by which jobs choose the QOS
+	Priority uint32 `yaml:"priority"`      // its part in a job's priority, for weightQOS
 	// some of OverPartQOS, NoReserve, PartitionTimeLimit, PartitionMaxNodes and PartitionMinNodes
 	Flags       []string `yaml:"flags"`
 	UsageFactor *float64 `yaml:"usageFactor"` // multiplies the usage of its jobs; default: 1
 
 	Preempt           []string  `yaml:"preempt"`           // the QOS whose jobs may be its victims
 	PreemptMode       string    `yaml:"preemptMode"`       // of its own jobs; one of cluster, requeue, cancel, off
-	PreemptExemptTime *Duration `yaml:"preemptExemptTime"` // default: the cluster's
+	PreemptExemptTime *Duration `yaml:"preemptExemptTime"` // a job that has run for less is no victim; default: the cluster's
 	GraceTime         Duration  `yaml:"graceTime"`         // for which a victim runs on
 
 	SlurmLimits       `yaml:",inline"`
-	MaxTRESPerUser    SlurmTRES `yaml:"maxTRESPerUser"`
-	MaxJobsPerUser    *int64    `yaml:"maxJobsPerUser"`
-	MaxTRESPerAccount SlurmTRES `yaml:"maxTRESPerAccount"`
-	MaxJobsPerAccount *int64    `yaml:"maxJobsPerAccount"`
+	MaxTRESPerUser    SlurmTRES `yaml:"maxTRESPerUser"`    // the most resources that one user's running jobs may have
+	MaxJobsPerUser    *int64    `yaml:"maxJobsPerUser"`    // the most running jobs of one user
+	MaxTRESPerAccount SlurmTRES `yaml:"maxTRESPerAccount"` // the most resources that one account's running jobs may have
+	MaxJobsPerAccount *int64    `yaml:"maxJobsPerAccount"` // the most running jobs of one account
 
-	MaxTRESRunMinsPerUser    SlurmTRES `yaml:"maxTRESRunMinsPerUser" json:",omitzero"`
-	MaxTRESRunMinsPerAccount SlurmTRES `yaml:"maxTRESRunMinsPerAccount" json:",omitzero"`
+	MaxTRESRunMinsPerUser    SlurmTRES `yaml:"maxTRESRunMinsPerUser" json:",omitzero"`    // as grpTRESRunMins, for each user
+	MaxTRESRunMinsPerAccount SlurmTRES `yaml:"maxTRESRunMinsPerAccount" json:",omitzero"` // as grpTRESRunMins, for each account
 }
 
 // SlurmLimits holds the limits that both a QOS and an association can have.
 type SlurmLimits struct {
-	GrpTRES        SlurmTRES `yaml:"grpTRES"` // of all its running jobs together
-	GrpJobs        *int64    `yaml:"grpJobs"` // running jobs
-	MaxTRES        SlurmTRES `yaml:"maxTRES"` // of one job
-	MaxTRESPerNode SlurmTRES `yaml:"maxTRESPerNode"`
+	GrpTRES        SlurmTRES `yaml:"grpTRES"`          // of all its running jobs together
+	GrpJobs        *int64    `yaml:"grpJobs"`          // running jobs
+	MaxTRES        SlurmTRES `yaml:"maxTRES"`          // of one job
+	MaxTRESPerNode SlurmTRES `yaml:"maxTRESPerNode"`   // the most resources that a job may have on one node
 	MaxWall        Duration  `yaml:"maxWall,positive"` // longest requested time
 	// of its running jobs together, each resource times the minutes that are left of the job's time limit
 	GrpTRESRunMins SlurmTRES `yaml:"grpTRESRunMins" json:",omitzero"`
@@ -198,10 +198,10 @@ type SlurmLimits struct {
 
 // SlurmTRES limits only the listed resources.
 type SlurmTRES struct {
-	CPU    *Milli `yaml:"cpu"`
-	Memory *Bytes `yaml:"memory"`
-	Node   *int64 `yaml:"node"`
-	GPU    *Milli `yaml:"gpu"`
+	CPU    *Milli `yaml:"cpu"`    // the number of CPUs
+	Memory *Bytes `yaml:"memory"` // the amount of memory
+	Node   *int64 `yaml:"node"`   // the number of nodes
+	GPU    *Milli `yaml:"gpu"`    // the number of GPUs
 
 	// GPU model: its limit, which holds back only the jobs that name the type
 	GPUTypes map[string]Milli `yaml:"gpuTypes" json:",omitzero"`
@@ -209,17 +209,17 @@ type SlurmTRES struct {
 
 // SlurmAccount is an account with its users.
 type SlurmAccount struct {
-	Name             string `yaml:"name,required"`
-	Parent           string `yaml:"parent"` // default: root, which need not be listed
+	Name             string `yaml:"name,required"` // by which jobs choose the account
+	Parent           string `yaml:"parent"`        // the account above it; default: root, which need not be listed
 	SlurmAssociation `yaml:",inline"`
 	SlurmLimits      `yaml:",inline"`
-	Users            []SlurmUser `yaml:"users"`
+	Users            []SlurmUser `yaml:"users"` // the users that have their own shares or limits in it
 }
 
 // SlurmUser is the association of a user with an account.
 type SlurmUser struct {
-	Name             string `yaml:"name,required,short"`
-	Partition        string `yaml:"partition"` // the only one in which it applies; default: all
+	Name             string `yaml:"name,required,short"` // the user's login
+	Partition        string `yaml:"partition"`           // the only one in which it applies; default: all
 	SlurmAssociation `yaml:",inline"`
 	SlurmLimits      `yaml:",inline"`
 }
@@ -227,33 +227,33 @@ type SlurmUser struct {
 // SlurmAssociation holds what accounts and users have in common. The priority, the default QOS and
 // the limits that begin with max pass down to those that do not set them.
 type SlurmAssociation struct {
-	Shares       *uint32 `yaml:"shares"`       // default: 1
+	Shares       *uint32 `yaml:"shares"`       // its fair share, relative to the others under the same account; default: 1
 	ParentShares bool    `yaml:"parentShares"` // Fairshare=parent
 	Usage        float64 `yaml:"usage"`        // its own decayed billing-seconds at time 0
 	Priority     *uint32 `yaml:"priority"`     // for weightAssoc; default: 0
-	DefaultQOS   string  `yaml:"defaultQOS"`
-	MaxJobs      *int64  `yaml:"maxJobs"` // running jobs of each user
+	DefaultQOS   string  `yaml:"defaultQOS"`   // the QOS of a job that names none
+	MaxJobs      *int64  `yaml:"maxJobs"`      // running jobs of each user
 }
 
 // SlurmReservation keeps whole nodes for the jobs that name it. A name may recur.
 type SlurmReservation struct {
-	Name  string   `yaml:"name,required"`
-	Nodes string   `yaml:"nodes"` // a hostlist; default: all
-	Start Duration `yaml:"start"`
-	End   Duration `yaml:"end,required,positive"`
+	Name  string   `yaml:"name,required"`         // by which jobs ask for the reservation
+	Nodes string   `yaml:"nodes"`                 // a hostlist; default: all
+	Start Duration `yaml:"start"`                 // when the reservation begins
+	End   Duration `yaml:"end,required,positive"` // when the reservation ends
 }
 
 // SlurmDrain is a time in which nodes finish their jobs and take no others.
 type SlurmDrain struct {
 	Nodes string   `yaml:"nodes,required"` // a hostlist
-	Start Duration `yaml:"start"`
-	End   Duration `yaml:"end,positive"` // default: never
+	Start Duration `yaml:"start"`          // when the nodes stop taking jobs
+	End   Duration `yaml:"end,positive"`   // when they take jobs again; default: never
 }
 
 // SlurmNodeWeight makes jobs take nodes only if those of lower weight do not suffice.
 type SlurmNodeWeight struct {
-	Nodes  string `yaml:"nodes,required"` // a hostlist
-	Weight uint32 `yaml:"weight,required"`
+	Nodes  string `yaml:"nodes,required"`  // a hostlist
+	Weight uint32 `yaml:"weight,required"` // the Weight of these nodes in slurm.conf
 }
 
 // SlurmQOSFlags holds the flags that a QOS may have.

@@ -4,10 +4,10 @@ import "github.com/gangplan/gangplan/internal/model/tier"
 
 // PriorityClass ranks the jobs of a log that name it.
 type PriorityClass struct {
-	Value int32 `yaml:"value,short,signed"` // default: 0
+	Value int32 `yaml:"value,short,signed"` // a job with a higher value goes first; default: 0
 	// of the imported object, of which only the first reaches the pods; one of PriorityClass, WorkloadPriorityClass; default: none
 	Kind             string `yaml:"kind"`
-	PreemptionPolicy string `yaml:"preemptionPolicy"` // one of PreemptLowerPriority, Never
+	PreemptionPolicy string `yaml:"preemptionPolicy"` // whether kube-scheduler may evict other pods for these jobs; one of PreemptLowerPriority, Never
 	// a job that names no class of this kind gets this one
 	Default bool `yaml:"default" json:",omitzero"`
 	// the PriorityClass that has the same name as this WorkloadPriorityClass; default: none
@@ -18,8 +18,8 @@ type PriorityClass struct {
 
 // PodPriorityClass is a PriorityClass whose name a WorkloadPriorityClass has too.
 type PodPriorityClass struct {
-	Value            int32  `yaml:"value,short,signed"` // default: 0
-	PreemptionPolicy string `yaml:"preemptionPolicy"`   // one of PreemptLowerPriority, Never
+	Value            int32  `yaml:"value,short,signed"` // a pod with a higher value goes first; default: 0
+	PreemptionPolicy string `yaml:"preemptionPolicy"`   // whether kube-scheduler may evict other pods for these pods; one of PreemptLowerPriority, Never
 	Default          bool   `yaml:"default"`            // it is the globalDefault
 }
 
