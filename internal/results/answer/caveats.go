@@ -91,7 +91,7 @@ func (b *Brief) concernsChoice(n notice.Note) bool {
 // These findings have their place in the headline or a labelled line of every answer.
 var (
 	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.AddedJobsWait, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints,
-		notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy}
+		notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy, notice.CopiesOverstate}
 	inAssumed = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
 	inLines   = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)
 )
@@ -114,7 +114,8 @@ func (a *Answer) unstated() notice.List {
 	if b.Check != nil && b.Check.Waiting != nil {
 		stated = append(stated, notice.UnexplainedWaits, notice.RecordedCause, notice.RealCause)
 	}
-	return notes.Without(stated...)
+	holds := a.Holds()
+	return notes.Without(stated...).Where(func(n notice.Note) bool { return !holds.tells(n) })
 }
 
 // recordCaveats says what follows from the check against the log, beside what leads.

@@ -27,6 +27,10 @@ func writeLong(out markup, a *Answer) {
 		s := whole.wholeScreen()
 		out.screen(s, whole.Brief)
 		told = s.Told()
+		if tests := s.Holds.Grid(); len(tests.Rows) > 0 {
+			out.table(Table{Grid: tests})
+			out.paragraphs(told.Paragraphs(s.Holds.remedies()))
+		}
 		rest = whole
 		rest.Findings = notice.Findings(whole.unstated())
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Opening has the parts of a Brief that a command words from its runs. A result stores them, so that its page opens as its screen did.
@@ -35,6 +36,7 @@ type Opening struct {
 
 	Schedule *ScheduleTable `json:"schedule,omitempty"`
 	Scope    Scope          `json:"scope,omitzero"`
+	Holds    *metrics.Holds `json:"holds,omitempty"`
 
 	// A stored result is only shown as a page, which needs none of these.
 	Needless []notice.Code `json:"-"`
@@ -111,6 +113,7 @@ func (o *Opening) Brief() *Brief {
 		Tiers:     o.Tiers,
 		Scope:     o.Scope,
 		Schedule:  o.Schedule,
+		Holds:     o.Holds,
 
 		QuotaAction: o.QuotaAction,
 	}

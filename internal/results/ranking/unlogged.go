@@ -11,12 +11,6 @@ import (
 
 // This file has the notes on a comparison that turns on something which the log does not record.
 
-// NoTimeLimits is the code of the notes on a log that lacks them.
-const NoTimeLimits notice.Code = "no-time-limits"
-
-// LostFromStart is the code of CheckpointNotes.
-const LostFromStart notice.Code = "lost-from-start"
-
 const lostWork = "window.gpu_hours.lost"
 
 // leastLostShare is the difference in discarded work, as a share of all work, that can move a ranking. It is small,
@@ -42,10 +36,10 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 	case !hasActual || withoutLimit < leastShare:
 		return nil
 	case withoutLimit < 1:
-		return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
+		return notice.List{notice.Doubt(notice.NoTimeLimits, "The log has no time limit for %.0f%% of the jobs. For those, this compares true run times "+
 			"with an assumed limit of %s, and not with what users ask for.", math.Floor(100*withoutLimit), assumed)}
 	}
-	return notice.List{notice.Doubt(NoTimeLimits, "The log has no time limits, so it cannot show what wrong limits cost. "+
+	return notice.List{notice.Doubt(notice.NoTimeLimits, "The log has no time limits, so it cannot show what wrong limits cost. "+
 		"This compares true run times with an assumed limit of %s for every job.", assumed)}
 }
 
@@ -62,7 +56,7 @@ func CheckpointNotes(candidates []*Candidate) notice.List {
 	if slices.ContainsFunc(candidates, stopsAtCap) { // a stop saves the job's progress, as a checkpoint would
 		from += " or from its last stop at the cap, which favours the cap"
 	}
-	n := notice.Doubt(LostFromStart, "The log does not show checkpoints, so gangplan assumes that an interrupted job starts again from %s.", from)
+	n := notice.Doubt(notice.LostFromStart, "The log does not show checkpoints, so gangplan assumes that an interrupted job starts again from %s.", from)
 	return notice.List{n.WithRemedy(". ", "If your jobs resume, state that in workload.rules or with --set checkpoint=1h")}
 }
 

@@ -22,7 +22,7 @@ func TestMissingTimeLimitsQualifyTheConclusion(t *testing.T) {
 		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}
 		b.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "1d", Actual: c.actual}}
 		f := Rank([]Candidate{a, b})
-		isOnScreen := strings.HasPrefix(conclusionOf(f)[0], c.want) || Notes(f).Has(NoTimeLimits)
+		isOnScreen := strings.HasPrefix(conclusionOf(f)[0], c.want) || Notes(f).Has(notice.NoTimeLimits)
 		if !isOnScreen || !strings.Contains(f.Sentences[0], c.want) {
 			t.Errorf("%+v: %q, and at length %q", c, conclusionOf(f), f.Sentences[0])
 		}
@@ -37,7 +37,7 @@ func TestDiscardedWorkRestsOnTheLackOfCheckpoints(t *testing.T) {
 		a, b := logged("a", 100, 1000, 0), logged("b", 1000, 1000, 0)
 		b.Runs[0].Metrics = b.Runs[0].Metrics.With(metrics.Values{{Name: lostWork, Number: c.lost}})
 		a.Runs[0].Setup.NoCheckpoints, b.Runs[0].Setup.NoCheckpoints = c.none, true
-		if f := Rank([]Candidate{a, b}); f.notes.Has(LostFromStart) != c.want {
+		if f := Rank([]Candidate{a, b}); f.notes.Has(notice.LostFromStart) != c.want {
 			t.Errorf("%+v: %s", c, f.Sentences[0])
 		}
 	}
@@ -59,7 +59,7 @@ func TestADetailOnOtherSchedulersLeavesTheDoubtOfAnEffect(t *testing.T) {
 		runs[2].Further = []metrics.Run{own}
 
 		f := Rank(ByPolicy(runs))
-		isDetail, isDoubt := Notes(f).Has(LostFromStart), EffectIn(f).Notes().Has(LostFromStart)
+		isDetail, isDoubt := Notes(f).Has(notice.LostFromStart), EffectIn(f).Notes().Has(LostFromStart)
 		if isDoubt != isWhatIf || isDetail == isWhatIf {
 			t.Errorf("what-if %t: the lack of checkpoints is a detail: %t, and a doubt of the effect: %t", isWhatIf, isDetail, isDoubt)
 		}

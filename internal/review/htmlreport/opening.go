@@ -49,6 +49,9 @@ func (o *opening) PageSchedule() answer.Table { return answer.Table{Grid: o.Sche
 // PageTeams is PageTable for the teams of a what-if.
 func (o *opening) PageTeams() answer.Table { return answer.Table{Grid: o.Teams.Grid()} }
 
+// PageHolds is PageTable for the tests of the decision.
+func (o *opening) PageHolds() answer.Table { return answer.Table{Grid: o.Holds.Grid()} }
+
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) {
 	if p.timeline != nil {

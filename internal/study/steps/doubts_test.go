@@ -58,7 +58,7 @@ func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
 		d := compared(t, twoNodes+`today: backfill, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 16}}], workload: {jobs: [
   {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
   {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
-		note := strings.Join(notice.List(d.Findings).Only(ranking.NoTimeLimits).Sentences(), " ")
+		note := strings.Join(notice.List(d.Findings).Only(notice.NoTimeLimits).Sentences(), " ")
 		if d.Recommendation.HasChanges() || strings.Contains(note, "With exact limits, let the queues borrow") != isFound {
 			t.Errorf("with a job of %s: %q, and %s", duration, d.Recommendation.Changes, note)
 		}

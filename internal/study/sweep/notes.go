@@ -52,7 +52,7 @@ func (r caveats) notesOnVerdicts() (notes notice.List) {
 	} else {
 		notes.Add(ranking.TimeLimitNotes(all)...)
 	}
-	if !notes.Has(ranking.LostFromStart) {
+	if !notes.Has(notice.LostFromStart) {
 		notes.Add(ranking.CheckpointNotes(all)...)
 	}
 	if recommended := r.recommendation(); recommended.HasChanges() && len(recommended.Losers) > 0 && !notes.Has(notice.GroupsLose) {

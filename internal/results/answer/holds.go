@@ -1,0 +1,136 @@
+package answer
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file decides where an answer reports each test of its decision. holdswords.go has the sentences, and holdstable.go the table.
+
+// Held is the result of one test.
+type Held = metrics.Held
+
+// Holds has the tests of an answer's decision. The zero value has none.
+type Holds struct {
+	metrics.Holds
+	// IsAside says that the tests are for the advice on the scheduler's settings, while the headline answers another question.
+	IsAside bool
+	// LacksGrowth says that the tests are for today's demand, while the headline has a schedule.
+	LacksGrowth bool
+}
+
+// mostInHeadline is the number of tests that a headline names.
+const mostInHeadline = 2
+
+// Holds returns the tests of an answer that has a Brief. An answer that a finding stops, or that cannot tell, has none.
+func (a *Answer) Holds() Holds {
+	b := a.Brief
+	if b.Holds == nil || !a.Decides() {
+		return Holds{}
+	}
+	return Holds{Holds: *b.Holds, IsAside: b.HoldsAreAside, LacksGrowth: b.Schedule.IsDecision()}
+}
+
+// Decides reports whether the headline has the command's own decision or effect, so that it is worth testing.
+func (a *Answer) Decides() bool {
+	b, lead := a.Brief, a.Lead()
+	if b.EffectLeads {
+		return lead != StopLeads && !b.EffectIsUnknown
+	}
+	return b.Ruling.Kind != CannotTell && (lead == DecisionLeads || lead == OverloadLeads || a.choiceOutranksCause())
+}
+
+// InHeadline returns the tests that the headline names. The first is the worst risk of the decision.
+func (h Holds) InHeadline() []Held {
+	grave := lists.Filter(h.Tests, func(t Held) bool {
+		buysNothing := t.Outcome == metrics.Needless && t.Nodes != nil && *t.Nodes <= h.TodaysNodes
+		return !h.IsAside && !h.isUntold(t) && !t.IsOverstated && (t.Outcome == metrics.Fails || buysNothing)
+	})
+	return grave[:min(len(grave), mostInHeadline)]
+}
+
+// isUntold reports whether only the table has a test. The fewest nodes nearly always fail with more demand, which the safer size answers.
+func (h Holds) isUntold(t Held) bool {
+	isOfPurchase := t.Code == notice.MoreDemand && h.Decision == metrics.NodesBought && t.Instead == ""
+	return isOfPurchase || t.Outcome == metrics.RuledOut
+}
+
+func (h Holds) weightOf(t Held) notice.Weight {
+	switch {
+	case slices.ContainsFunc(h.InHeadline(), func(named Held) bool { return named.Clause == t.Clause }):
+		return notice.MayReverse
+	case t.Outcome == metrics.StillHolds || h.isUntold(t):
+		return notice.Background
+	}
+	return notice.MayChange
+}
+
+// headline has a sentence for each test of InHeadline.
+func (h Holds) headline() []Sentence {
+	return lists.Map(h.InHeadline(), func(t Held) Sentence { return Sentence{Role: Reservation, Text: h.Sentence(t), Code: t.Code} })
+}
+
+// lines returns the texts under the label Holds. A terminal also says how to state each fact on which the headline hangs.
+func (h Holds) lines(medium Medium) (lines []string) {
+	var holding []string
+	for _, t := range h.Tests {
+		switch weight := h.weightOf(t); {
+		case weight == notice.MayChange:
+			lines = append(lines, h.Sentence(t))
+		case t.Outcome == metrics.StillHolds && !h.isUntold(t):
+			holding = append(holding, t.Clause)
+		}
+	}
+	if holding != nil {
+		lines = append(lines, h.onHolding(holding))
+	}
+	if medium != Page {
+		lines = append(lines, lists.Map(h.InHeadline(), func(t Held) string { return t.Remedy })...)
+	}
+	return lines
+}
+
+// tells reports whether a test takes the place of a finding. If today's nodes hold, the test says nothing about the smallest size that a
+// table shows, so the caveat on that size stays.
+func (h Holds) tells(n notice.Note) bool {
+	t := h.Test(n.Code)
+	if t == nil {
+		return n.Code == notice.LateWork && h.Test(notice.OtherStart) != nil
+	}
+	isOfSmallestSize := t.Code == notice.OtherStart && h.Decision == metrics.NodesKept && t.Outcome == metrics.StillHolds && n.Weight > notice.Background
+	isOfCells := h.IsAside && t.Code != notice.OtherStart && n.Text != h.Sentence(*t)
+	return !isOfSmallestSize && !isOfCells
+}
+
+// SettleFindings gives an answer the finding of each test, in place of the caveat on that guess. A second call changes nothing.
+func (a *Answer) SettleFindings() {
+	h := a.Holds()
+	if h.Decision == "" {
+		return
+	}
+
+	limits, start := h.Test(notice.NoTimeLimits), h.DecidingStart()
+	limitsDecide := h.IsAside || limits != nil && h.weightOf(*limits) > notice.Background
+	isUntested := func(policy string) bool { return !slices.Contains(h.Policies, policy) }
+
+	kept := notice.List(a.Findings).Where(func(n notice.Note) bool { return !h.tells(n) })
+	for i, n := range kept {
+		switch {
+		case n.Code == notice.DefaultTimeLimit && !limitsDecide && !slices.ContainsFunc(n.Policies, isUntested):
+			kept[i].Weight = notice.Background
+		case n.Code == notice.Overloaded && start != nil && !start.IsOverloaded && !h.Decision.IsOfSize(): // only guessed jobs cause it
+			kept[i].Weight = min(n.Weight, notice.MayChange)
+		}
+	}
+	for _, t := range h.Tests {
+		kept.Add(notice.Doubt(t.Code, "%s", h.Sentence(t)).Weighing(h.weightOf(t)))
+	}
+	slices.SortStableFunc(kept, func(a, b notice.Note) int { return int(b.Weight - a.Weight) })
+	a.Findings = notice.Findings(kept)
+}
+
+// listed returns the tests for the key answer.holds, which is never null.
+func (h Holds) listed() []Held { return append([]Held{}, h.Tests...) }

@@ -1,0 +1,96 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// HoldsHeading begins the table of the tests.
+const HoldsHeading = "Does this answer hold?"
+
+var verdictsOfSizes = map[metrics.HeldOutcome]string{
+	metrics.StillHolds: "met", metrics.Shifts: "met", metrics.Needless: "met with less", metrics.Fails: "missed", metrics.RuledOut: "your log rules this out",
+}
+
+var verdictsOfOthers = map[metrics.HeldOutcome]string{
+	metrics.StillHolds: "holds", metrics.Shifts: "holds, with other figures", metrics.Needless: "no clear difference", metrics.Fails: "does not hold",
+	metrics.RuledOut: "your log rules this out",
+}
+
+// Grid returns the table of all tests. Its first row has the decision as it was replayed, and the others follow the order of Tests. It has
+// no rows if no test ran.
+func (h Holds) Grid() tableprint.Grid {
+	if len(h.Tests) == 0 {
+		return tableprint.Grid{}
+	}
+	replayed := Held{Clause: "as replayed", Outcome: metrics.StillHolds, Metric: h.Metric, Seconds: h.Seconds, OtherSeconds: h.OtherSeconds, Nodes: &h.Nodes}
+	rows := append([]Held{replayed}, h.Tests...)
+
+	g := tableprint.Grid{Words: 1, Rows: make([][]string, len(rows))}
+	add := func(heading string, cell func(Held) string) {
+		g.Header = append(g.Header, heading)
+		for i, t := range rows {
+			g.Rows[i] = append(g.Rows[i], cell(t))
+		}
+	}
+	heading := HoldsHeading
+	if h.IsAside {
+		heading = "Does the advice on the settings hold?"
+	}
+	add(heading, func(t Held) string { return t.Clause })
+
+	title := metrics.Title(h.Metric)
+	decided, other := h.names()
+	if h.OtherSeconds != nil && !h.Decision.IsOfSize() {
+		add(title+", "+other, func(t Held) string { return h.cell(t, t.OtherSeconds) })
+		title += ", " + decided
+	}
+	add(title, func(t Held) string { return h.cell(t, t.Seconds) })
+	if !h.Decision.IsOfSize() {
+		add("result", func(t Held) string { return verdictsOfOthers[t.Outcome] })
+		return g
+	}
+
+	add("target of "+h.Target, func(t Held) string { return verdictsOfSizes[t.Outcome] })
+	if slices.ContainsFunc(h.Tests, func(t Held) bool { return t.Nodes != nil }) {
+		add("nodes needed", func(t Held) string {
+			if t.Nodes == nil {
+				return tableprint.None
+			}
+			return strconv.Itoa(*t.Nodes)
+		})
+	}
+	if slices.ContainsFunc(h.Tests, func(t Held) bool { return t.Cost != nil }) {
+		add("cost a month", func(t Held) string {
+			if t.Cost == nil {
+				return tableprint.None
+			}
+			return tableprint.Money(*t.Cost, h.Currency)
+		})
+	}
+	return g
+}
+
+// cell writes a figure of a test, and names its metric unless the heading has that.
+func (h Holds) cell(t Held, seconds *float64) string {
+	switch {
+	case seconds == nil:
+		return tableprint.None
+	case t.Metric != h.Metric:
+		return fmt.Sprintf("%s (%s)", tableprint.Rounded(*seconds), metrics.Title(t.Metric))
+	}
+	return tableprint.Rounded(*seconds)
+}
+
+// remedies say how to state each fact that changes the decision or its figure.
+func (h Holds) remedies() []string {
+	deciding := lists.Filter(h.Tests, func(t Held) bool {
+		return t.Remedy != "" && t.Outcome != metrics.StillHolds && t.Outcome != metrics.RuledOut
+	})
+	return lists.Map(deciding, func(t Held) string { return t.Remedy })
+}
