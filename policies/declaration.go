@@ -74,7 +74,7 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 		}
 	}
 	for _, sentence := range assumed {
-		note := notice.Warning(notice.PolicyAssumes, "%s: %s", label, sentence)
+		note := notice.Warning(notice.PolicyAssumes, "under %s, %s", label, sentence)
 		note.Policies = []string{label}
 		notes = append(notes, note)
 	}

@@ -66,7 +66,7 @@ func (c *PolicyChoice) noteOnOverruled() notice.List {
 		return nil
 	}
 	names := slices.Sorted(maps.Keys(c.overruled))
-	note := notice.Doubt(notice.OverruledParameter, "%s: packing overrules the stated %s", c.Label, text.List(names))
+	note := notice.Doubt(notice.OverruledParameter, "under %s, packing overrules the stated %s", c.Label, text.List(names))
 	note.Policies = []string{c.Label}
 	return notice.List{note.WithRemedy("; ", "to test %s, remove `packing: true`, or give --packing=false with a log", text.Plural(len(names), "it", "them"))}
 }

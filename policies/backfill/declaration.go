@@ -81,7 +81,7 @@ func (o *options) length(v sim.View, j int32) int64 {
 
 func assumptions(s policies.Settings, cfg *sim.Config) []string {
 	if s.Get("estimates") == "actual" {
-		return []string{"plans with true run times, which no real scheduler knows"}
+		return []string{"the scheduler plans with true run times, which no real scheduler knows"}
 	}
 	return slurmcore.AssumedTimes(cfg, s.Get(defaultTime.Name), func(*workloads.Job) bool { return false })
 }

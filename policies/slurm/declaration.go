@@ -60,7 +60,7 @@ func assumptions(s policies.Settings, cfg *sim.Config) []string {
 	}
 	sentences := slurmcore.AssumedTimes(cfg, s.Get(defaultTime.Name), partitionHasTime)
 	if knowsRunTimes(s) && !site.LimitsRunMinutes() {
-		sentences = []string{"plans with true run times, which no real scheduler knows"}
+		sentences = []string{"the scheduler plans with true run times, which no real scheduler knows"}
 	}
 
 	partitions, qos, reservations := map[string]bool{}, map[string]bool{}, map[string]bool{}

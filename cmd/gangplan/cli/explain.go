@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -22,6 +23,7 @@ type explainFlags struct {
 	replayFlags
 	question   explain.Question
 	at, format string
+	instant    *file.Moment // of at
 }
 
 func newExplain() *cobra.Command {
@@ -50,7 +52,7 @@ The run is repeated, and must have its stored digest.`,
 	flags := cmd.Flags()
 	flags.StringVar(&f.question.Worst, "worst", "", "in place of JOB, the job with most: wait or requeues")
 	countVar(flags, &f.question.Top, "top", 1, 1, "how many jobs --worst explains")
-	flags.StringVar(&f.at, "at", "", "one instant, such as 1h30m: of the job, or of all jobs that wait then")
+	flags.StringVar(&f.at, "at", "", "one instant, such as 1h30m or 2027-03-01T08:00: of the job, or of all jobs that wait then")
 	f.add(flags)
 	formatVar(cmd, &f.format, explain.Formats()...)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("worst", complete(explain.Rankings())))
@@ -74,11 +76,24 @@ func (f *explainFlags) parse(cmd *cobra.Command, args []string) error {
 	case f.at == "":
 		return nil
 	}
-	at, err := file.ParseDuration(f.at)
-	if err != nil {
+	f.instant = new(file.Moment)
+	if err := f.instant.FromText(f.at); err != nil {
 		return fmt.Errorf("explain: --at: %w", err)
 	}
-	q.At = new(int64(at))
+	return nil
+}
+
+// placeInstant gives the question the time of --at, in a run whose time 0 may have a date.
+func (f *explainFlags) placeInstant(start time.Time) error {
+	switch {
+	case f.instant == nil:
+		return nil
+	case f.instant.IsDate() && start.IsZero():
+		return fmt.Errorf("explain: --at %s: the jobs have no dates: expected a time from the start, such as 1h30m", f.at)
+	case f.instant.Since(start) < 0:
+		return fmt.Errorf("explain: --at %s: the run begins at %s", f.at, file.MomentAt(0, start))
+	}
+	f.question.At = new(f.instant.Since(start))
 	return nil
 }
 
@@ -118,12 +133,16 @@ func (f *explainFlags) answer(cmd *cobra.Command, path string) (*explain.Documen
 	if err != nil {
 		return nil, err
 	}
+	start := runs[0].Manifest.StartTime()
+	if err := f.placeInstant(start); err != nil {
+		return nil, err
+	}
 	work := &s.Parsed().Workload
 	inDump, isSimulated := f.question.ResolveName(s.Config, work)
 	if inDump != "" && !isSimulated {
 		return &explain.Document{Runs: []*explain.Run{}, InDump: inDump}, nil
 	}
-	d := &explain.Document{InDump: inDump, Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
+	d := &explain.Document{InDump: inDump, Start: start, Notices: notice.Join(s.Assumptions, s.Warnings).Where(notice.Note.IsNotice)}
 	d.IsOfDump = s.Parsed().Cluster.Imported && len(work.Names) > 0
 	for i, r := range runs {
 		f.question.Policy = &s.Policies[i]

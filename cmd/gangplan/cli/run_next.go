@@ -3,10 +3,13 @@ package cli
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -129,6 +132,30 @@ func (f *runFlags) followLever(cmd *cobra.Command, r *runResult, a *answer.Answe
 		b.NextFor = toSizeCluster
 		b.Next = nextOnSameInput(cmd, "plan", "--policy", policy)
 	}
+}
+
+// leaveOutHarm keeps the next search from starting with settings that the answer has just found harmful. It keeps what befalls a
+// site, such as more demand or an outage, since other settings may soften that. The purpose of the command says which it does.
+func leaveOutHarm(r *runResult, b *answer.Brief) {
+	searches := len(b.Next) > 1 && (b.Next[1] == "advise" || b.Next[1] == "plan")
+	if !searches || !ranking.EffectIn(r.document.Finding).Harms() {
+		return
+	}
+
+	setting := func(fields ...string) []string {
+		return lists.Filter(b.Next, func(word string) bool {
+			change, isSet := strings.CutPrefix(word, "--set ")
+			change = text.FromShellWord(change)
+			return isSet && slices.Contains(fields, change[:max(0, strings.IndexAny(change, ".[="))])
+		})
+	}
+	chosen := setting("quota", "queues", "cohorts", "borrowing", "preemption", "maxTime", "restartTime")
+	if len(chosen) == 0 || len(setting("demand", "nodes", "scale", "workload", "outage", "events", "failures", "mtbf")) > 0 {
+		b.NextFor += " in this what-if"
+		return
+	}
+	b.NextFor += ", without this change"
+	b.Next = lists.Filter(b.Next, func(word string) bool { return !slices.Contains(chosen, word) })
 }
 
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and

@@ -85,6 +85,11 @@ func (k Kind) Note(code Code, format string, args ...any) Note {
 
 func (k Kind) prefix() string { return string(k) + ": " }
 
+// Opening precedes the Subject of a notice in a sentence. It is "" for a kind whose notices are sentences already.
+func (k Kind) Opening() string {
+	return map[Kind]string{KindNotModelled: "The simulation lacks the following: ", KindGuessed: "gangplan had to guess the following: "}[k]
+}
+
 // Weighing returns the note with another weight.
 func (n Note) Weighing(w Weight) Note {
 	n.Weight = w
@@ -135,6 +140,9 @@ func (n Note) Hint() string {
 
 // Sentence returns the fact and its remedy with a capital letter and a full stop.
 func (n Note) Sentence() string {
+	if opening := n.Kind.Opening(); opening != "" {
+		return opening + strings.TrimSuffix(n.Subject(), ".") + "."
+	}
 	if strings.HasSuffix(n.Text, ".") {
 		return n.String()
 	}

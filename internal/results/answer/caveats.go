@@ -156,7 +156,7 @@ func minorCaveats(notes notice.List, word func(notice.Note) caveat) (strict, oth
 	}
 	if notModelled != nil {
 		subjects := lists.Map(notModelled, notice.Note.Subject)
-		strict = append(strict, caveat{"Not modelled: " + strings.Join(subjects, "; ") + ".", notModelled})
+		strict = append(strict, caveat{notice.KindNotModelled.Opening() + strings.Join(subjects, "; ") + ".", notModelled})
 	}
 	if ignored != nil {
 		strict = append(strict, caveat{strings.Join(ignored.Strings(), "; ") + ".", ignored})

@@ -28,7 +28,7 @@ func stepOf(margin float64) int {
 // A Chance is the share of future months in which a size meets its target. The zero value says that nobody has measured it.
 type Chance struct {
 	Low  float64
-	High float64 // 0 if only the low end is known
+	High float64 // equal to Low, or 0 if the chance may be higher
 }
 
 // ChanceOfMargin returns the chance of a size that has a share more nodes than the fewest, such as 0.2.
@@ -46,16 +46,13 @@ func (c Chance) Figure() *float64 {
 
 // String writes the chance for a table. It is "" for no chance.
 func (c Chance) String() string {
-	switch c.High {
-	case c.Low:
-		if c.Low == 0 {
-			return ""
-		}
-		return "about " + percent(c.Low)
-	case 0:
-		return percent(c.Low) + " or more"
+	switch {
+	case c.Low == 0:
+		return ""
+	case c.High == 0:
+		return percent(c.Low) + " or better"
 	}
-	return percent(c.Low) + " to " + percent(c.High)
+	return "about " + percent(c.Low)
 }
 
 // asObject follows the verb "has".
@@ -64,13 +61,10 @@ func (c Chance) asObject() string {
 	if c.Low >= 0.8 {
 		article = "an"
 	}
-	switch c.High {
-	case c.Low:
-		return fmt.Sprintf("about %s %s chance", article, percent(c.Low))
-	case 0:
-		return fmt.Sprintf("%s %s or better chance", article, percent(c.Low))
+	if c.High == 0 {
+		return fmt.Sprintf("%s %s chance", article, c)
 	}
-	return fmt.Sprintf("%s %s to %s chance", article, percent(c.Low), percent(c.High))
+	return fmt.Sprintf("about %s %s chance", article, percent(c.Low))
 }
 
 // OnSize is the sentence on one size, such as "31 nodes". It is nil for no chance.
@@ -119,10 +113,8 @@ func (o *Odds) Of(nodes int) Chance {
 		return chanceOfStep(top)
 	case !hasHeadroom && nodes <= o.WithHeadroom, nodes == o.Fewest && !o.MayBeFewer:
 		return least
-	case !hasHeadroom:
+	case !hasHeadroom, nodes <= o.Today:
 		return Chance{Low: least.Low}
-	case nodes <= o.Today:
-		return Chance{Low: least.Low, High: chanceOfStep(top).High}
 	}
 	return chanceOfStep(min(top-1, stepOf(float64(nodes)/float64(o.Fewest)-1)))
 }

@@ -18,6 +18,9 @@ type Grid struct {
 	Rows       []GridRow
 	Legend     []string // explains the marks and the words
 
+	// StandsAlone says that the grid bears the headline out, so that the format brief has no table under it.
+	StandsAlone bool
+
 	// FlaggedBy has the notes that point to Flagged cells, and Unflagged is the grid for a screen without those notes. Both are nil
 	// if no cell is flagged.
 	FlaggedBy notice.List

@@ -63,24 +63,26 @@ func (o *Opening) afterChances() int {
 // SpeakOfLastWeeks says that the decision is for the last four weeks. own is its ruling, and whole that for the whole log.
 func (o *Opening) SpeakOfLastWeeks(own, whole Ruling) {
 	sentence := fmt.Sprintf("%s the last four weeks, which need more nodes than the whole log.", o.basis())
+	reason := "the coming months may be like the last four weeks"
 	if t := o.Scope.Trend; t.IsRising() {
 		sentence = fmt.Sprintf("%s the last four weeks, in which demand rose %s%s.", o.basis(), riseOf(t), sourceOf(t))
+		reason = "the earlier weeks of the log had less demand than you have now"
 	}
 	o.insert(o.afterChances(), Reservation, sentence)
-	o.addWholeLog(own, whole)
+	o.addWholeLog(own, whole, reason)
 }
 
 // SpeakOfOutage says that the decision is for the jobs that meet an outage. The rulings are as in SpeakOfLastWeeks.
 func (o *Opening) SpeakOfOutage(own, whole Ruling) {
 	o.insert(o.afterChances(), Reservation, fmt.Sprintf("%s %s, which meet the outage.", o.basis(), o.Scope.Period.JobsInWords()))
-	o.addWholeLog(own, whole)
+	o.addWholeLog(own, whole, "the whole log hides the long waits during the outage")
 }
 
 // SpeakOfLoweredQuota says that the decision is for the jobs since the quota of a queue fell. The rulings are as in SpeakOfLastWeeks.
 func (o *Opening) SpeakOfLoweredQuota(queue string, own, whole Ruling) {
 	const sentence = "%s %s, because the quota of %s fell then, and only those jobs ran under today's quotas."
 	o.insert(o.afterChances(), Reservation, fmt.Sprintf(sentence, o.basis(), o.Scope.Period.JobsInWords(), text.OneLine(queue)))
-	o.addWholeLog(own, whole)
+	o.addWholeLog(own, whole, "the earlier jobs of the log ran under another quota")
 }
 
 // AddedInPeriod says what a period that gangplan has chosen does with the jobs that a what-if adds to the log.
@@ -125,14 +127,16 @@ func (o *Opening) OfferGrowth() {
 	o.insert(o.beforePremises(), Remedy, "If demand keeps rising, give --growth and --through.")
 }
 
-func (o *Opening) addWholeLog(own, whole Ruling) {
+// addWholeLog gives the purchase that the whole log would need. reason says why a schedule does not go by that.
+func (o *Opening) addWholeLog(own, whole Ruling, reason string) {
 	if whole.NodesToBuy == nil {
 		return
 	}
 	also := NewStatement(nil, "by the whole log instead, you would need "+furtherNodes(whole))
 	at := 0
 	if o.Schedule.IsDecision() { // it follows the purchase without growth
-		also, at = NewStatement(nil, "by the whole log instead, and without growth, you would need "+furtherNodes(whole)).AsDetail(), 1
+		also = NewStatement(nil, "by the whole log instead, and without growth, you would need "+furtherNodes(whole), "but go by the schedule, because "+reason)
+		also, at = also.AsDetail(), 1
 	}
 	also.Ruling = whole
 	if own.NodesToBuy != nil && *own.NodesToBuy == *whole.NodesToBuy && slices.Equal(own.Changes, whole.Changes) {

@@ -20,6 +20,7 @@ type Schedule struct {
 	Headroom float64         // of the rows' NodesWithHeadroom; 0.2 is 20 %
 	Growth   string          // in words that follow "with"
 	Currency string
+	Prices   string // a sentence on those from which the costs follow, or ""
 
 	// GrowsFrom is the end of the chosen period, if the log goes on after it. Otherwise it is "".
 	GrowsFrom string
@@ -109,10 +110,8 @@ func (s *Schedule) chance() Chance {
 		return Chance{}
 	case *first.Nodes > s.Today:
 		return least
-	case first.NodesWithHeadroom == nil || top == least:
+	case first.NodesWithHeadroom == nil, top == least, s.hasSaferSizes():
 		return Chance{Low: least.Low}
-	case s.hasSaferSizes():
-		return Chance{Low: least.Low, High: top.High}
 	}
 	return top
 }
@@ -227,7 +226,7 @@ func (s *Schedule) inWords(orders []order) string {
 		case i == 0 && o.by == firstUndatedMonth:
 			parts = append(parts, text.Count(o.nodes, "node")+" now")
 		case i == 0:
-			parts = append(parts, text.Count(o.nodes, "node")+" by "+s.dayOf(o.by))
+			parts = append(parts, text.Count(o.nodes, "node")+" to be running by "+s.dayOf(o.by))
 		case i == 1 && len(orders) > 2: // two numbers in a row would be hard to read
 			parts = append(parts, fmt.Sprintf("then %d more by %s", o.nodes, s.dayOf(o.by)))
 		case len(orders) <= mostDates:

@@ -44,7 +44,7 @@ func (g ColumnGroup) Title() string {
 const mostListedMonths = 12
 
 func (s *Schedule) table() *ScheduleTable {
-	t := &ScheduleTable{Header: []string{"buy by", "demand"}, Legend: s.legend()}
+	t := &ScheduleTable{Header: []string{"running by", "demand"}, Legend: s.legend()}
 	today := []string{"today", "1.00×"}
 	if s.GrowsFrom != "" {
 		today[1] = ""
@@ -115,6 +115,9 @@ func (s *Schedule) legend() (legend []string) {
 	}
 	if s.Rows[0].AddedCost != nil {
 		legend = append(legend, "Each cost is the monthly total of all nodes that you have bought by that date.")
+	}
+	if s.Rows[0].AddedCost != nil && s.Prices != "" {
+		legend = append(legend, s.Prices)
 	}
 	if s.GrowsFrom != "" {
 		legend = append(legend, fmt.Sprintf("The demand grows from the end of the chosen period, which is %s.", s.GrowsFrom))

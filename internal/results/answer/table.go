@@ -196,6 +196,8 @@ func (t BriefTable) withMarkedAdvice(r Ruling) (marked BriefTable, legend []Sent
 	}
 	switch {
 	case legend == nil:
+	case r.IsTie:
+		legend = Plain("* about equally good.")
 	case r.BuyAfter == AfterRemedy:
 		legend = Plain("* recommended only if you skip the headline's first step, or if that step does not help.")
 	case r.BuyAfter == AfterChanges && len(r.Changes) == 0: // the row has the purchase without the changes

@@ -40,6 +40,11 @@ func (w WhatIf) begin(sentences []Sentence) []Sentence {
 	return append([]Sentence{title}, sentences[1:]...)
 }
 
+// Under limits some finished sentences to some schedulers.
+func Under(schedulers []string, sentences string) string {
+	return "Under " + text.List(schedulers) + ", " + Sentence{Text: sentences}.continuing()
+}
+
 // continuing returns the Text without the capital letter that text.Sentence has given it. A sentence that has kept its clause needs
 // no guess. Any other keeps its capital if it begins with a scheduler, an abbreviation or a name such as A100.
 func (s Sentence) continuing() string {

@@ -32,23 +32,23 @@ const (
 	ResultUnchanged  Result = "unchanged"
 )
 
-// results has the gravest first, each with the words that follow a count of one and of several.
+// results has the gravest first, each with a clause that the number of its logs follows.
 var results = []struct {
 	Result
-	one, many string
+	clause string
 }{
-	{ResultWorse, "is worse", "are worse"},
-	{ResultOutage, "has a breakage", "have a breakage"},
-	{ResultBreaksRule, "breaks a rule", "break a rule"},
-	{ResultNotJudged, "cannot be judged", "cannot be judged"},
-	{ResultUnclear, "is unclear", "are unclear"},
-	{ResultMixed, "is mixed", "are mixed"},
-	{ResultHoldsMore, "holds more idle GPUs", "hold more idle GPUs"},
-	{ResultUntested, "is untested", "are untested"},
-	{ResultBetter, "is better", "are better"},
-	{ResultSteady, "shows no clear change", "show no clear change"},
-	{ResultNew, "has a new policy", "have a new policy"},
-	{ResultUnchanged, "is unchanged", "are unchanged"},
+	{ResultWorse, "jobs fare worse"},
+	{ResultOutage, "the change causes a breakage"},
+	{ResultBreaksRule, "the change breaks a rule"},
+	{ResultNotJudged, "the change cannot be judged"},
+	{ResultUnclear, "the outcome is unclear"},
+	{ResultMixed, "the outcome is mixed"},
+	{ResultHoldsMore, "gangs hold more idle GPUs"},
+	{ResultUntested, "the change is untested"},
+	{ResultBetter, "jobs fare better"},
+	{ResultSteady, "there is no clear change"},
+	{ResultNew, "a policy is new"},
+	{ResultUnchanged, "nothing changes"},
 }
 
 // rank is lowest for the gravest result.
@@ -207,7 +207,7 @@ func (m Measure) logRatio() float64 {
 	return math.Log(max(*m.After, leastSeconds) / max(*m.Before, leastSeconds))
 }
 
-// counted words the counts, as in "2 of 8 logs are worse, 1 is unclear, and 5 are unchanged".
+// counted words the counts, as in "jobs fare worse in 2 of 8 logs, and nothing changes in 6 logs".
 func (g *Report) counted() string {
 	noun := "log"
 	if slices.ContainsFunc(g.Scenarios, func(s Scenario) bool { return !s.HasLog }) {
@@ -217,17 +217,16 @@ func (g *Report) counted() string {
 	var clauses []string
 	for _, r := range results {
 		n := g.Tally.Counts[r.Result]
-		verb := text.Plural(n, r.one, r.many)
 		switch {
 		case n == 0:
 		case len(g.Scenarios) == 1:
-			clauses = append(clauses, fmt.Sprintf("the %s %s", noun, verb))
+			clauses = append(clauses, fmt.Sprintf("%s in the %s", r.clause, noun))
 		case n == len(g.Scenarios) && n > 2:
-			clauses = append(clauses, fmt.Sprintf("all %s %s", text.Count(n, noun), verb))
+			clauses = append(clauses, fmt.Sprintf("%s in all %s", r.clause, text.Count(n, noun)))
 		case clauses == nil:
-			clauses = append(clauses, fmt.Sprintf("%d of %s %s", n, text.Count(len(g.Scenarios), noun), verb))
+			clauses = append(clauses, fmt.Sprintf("%s in %d of %s", r.clause, n, text.Count(len(g.Scenarios), noun)))
 		default:
-			clauses = append(clauses, fmt.Sprintf("%d %s", n, verb))
+			clauses = append(clauses, fmt.Sprintf("%s in %s", r.clause, text.Count(n, noun)))
 		}
 	}
 	if last := len(clauses) - 1; last > 0 {

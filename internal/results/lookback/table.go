@@ -1,11 +1,13 @@
 package lookback
 
 import (
+	"cmp"
 	"io"
 	"math"
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -39,8 +41,37 @@ func cell[T any](figure *T, write func(T) string) string {
 
 const partialMark = "*"
 
-// WriteTable leaves out the columns in which no row has a figure.
+// allTeams names the row of a table that adds up the teams of a period.
+const allTeams = "(all teams)"
+
+// forTable leaves out the teams that did nothing in a period and have no quota there. A period with several teams gets their sum.
+func forTable(rows []Row) (shown []Row) {
+	for _, period := range lists.GroupBy(rows, func(r Row) string { return r.Period }) {
+		isUnused := func(r Row) bool { return r.Team == Unused }
+		teams := lists.Filter(period, func(r Row) bool {
+			return !isUnused(r) && (r.GPUHours > 0 || r.QuotaGPUs != nil || r.Jobs != nil && *r.Jobs > 0)
+		})
+		shown = append(shown, teams...)
+
+		total := Row{Period: period[0].Period, Hours: period[0].Hours, Team: allTeams, Jobs: new(0), isPartial: period[0].isPartial}
+		for _, r := range teams {
+			*total.Jobs += *cmp.Or(r.Jobs, new(0))
+			total.GPUHours += r.GPUHours
+			if r.Cost != nil {
+				total.Cost = new(*cmp.Or(total.Cost, new(0.0)) + *r.Cost)
+			}
+		}
+		if len(teams) != 1 {
+			shown = append(shown, total)
+		}
+		shown = append(shown, lists.Filter(period, isUnused)...)
+	}
+	return shown
+}
+
+// WriteTable has the rows of forTable, and leaves out the columns in which none has a figure.
 func WriteTable(w io.Writer, rows []Row, unit Unit, currency string) error {
+	rows = forTable(rows)
 	whole := func(v float64) string { return text.Number(v, 0) }
 	percent := func(share float64) string { return whole(100*share) + "%" }
 	count := func(n int) string { return whole(float64(n)) }

@@ -141,7 +141,7 @@ func (l *RecordedLimit) wording() (words, remedy string) {
 	}
 	if !l.IsQuota() {
 		if len(l.Exceptions) > 0 {
-			words += ", which " + text.Count(len(l.Exceptions), "other user") + " could exceed"
+			words = fmt.Sprintf("at a limit of %s that applies to each of %s, but not to %s", l.Bound(), l.holders(), text.Count(len(l.Exceptions), "other user"))
 		}
 		return words, "review the limit of " + l.Bound() + " for each " + string(l.Kind)
 	}

@@ -39,9 +39,13 @@ func (e *Effect) figuresOfOutage(wait, delay string) (main string, second []answ
 }
 
 // subjects name the two figures. Beside added jobs, they are those of the log's own.
-func (e *Effect) subjects() (wait, delay string) {
-	if e.After.Setup.Runs[0].Added != nil && !e.leadsWithOutage() {
-		return "the p95 wait of the log's jobs", "their work delay"
+func (e *Effect) subjects(saysSimulated bool) (wait, delay string) {
+	wait = "the p95 wait"
+	if saysSimulated {
+		wait = "the simulated p95 wait"
 	}
-	return "the p95 wait", "the work delay"
+	if e.After.Setup.Runs[0].Added != nil && !e.leadsWithOutage() {
+		return wait + " of the log's jobs", "their work delay"
+	}
+	return wait, "the work delay"
 }

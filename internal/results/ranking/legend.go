@@ -94,7 +94,11 @@ func dashLegend(all []*Candidate) (legend []answer.Sentence) {
 		if exclusion, isRuledOut := f.exclusionAmong(all); isRuledOut {
 			words := exclusionSentences[exclusion]
 			fact := fmt.Sprintf("%s. The column %q therefore has only dashes.", words.clause, f.ShortHeading())
-			legend = append(legend, answer.Sentence{Text: fact, Hint: ". " + words.remedy, Code: answer.RuledOut, Of: f.ID})
+			entry := answer.Sentence{Text: fact, Hint: ". " + words.remedy, Code: answer.RuledOut, Of: f.ID}
+			if f == Slowdown && comparesOnOneRack(all) { // a brief has this sentence without the column
+				entry.Of, entry.Short = "", words.clause+", so gangplan gives no slowdown."
+			}
+			legend = append(legend, entry)
 		}
 	}
 	return legend

@@ -15,8 +15,10 @@ import (
 // for, or that a sentence quotes.
 func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 	var needless answer.Omission
-	comparesPolicies := len(lists.GroupBy(rows, (*Candidate).Label)) > 1
-	if len(rows) == 0 || comparesPolicies {
+	if comparesOnOneRack(rows) && !slices.Contains(wanted, Slowdown) { // the legend says why the column is missing
+		needless.Columns = []answer.ColumnID{Slowdown.ID}
+	}
+	if len(rows) == 0 || comparesPolicies(rows) {
 		return needless
 	}
 
@@ -50,10 +52,20 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 	return needless
 }
 
+func comparesPolicies(rows []*Candidate) bool {
+	return len(lists.GroupBy(rows, (*Candidate).Label)) > 1
+}
+
+// comparesOnOneRack reports whether some rows have several policies, and no slowdown because the cluster has a single rack.
+func comparesOnOneRack(rows []*Candidate) bool {
+	exclusion, isRuledOut := Slowdown.exclusionAmong(rows)
+	return isRuledOut && exclusion == metrics.OneRack && comparesPolicies(rows)
+}
+
 // AdvisesPacking reports whether one of some notes tells the reader to try packing. A brief then says that pods may be packed already.
 func AdvisesPacking(notes notice.List) bool { return notes.Has(packing) }
 
-func (c *Candidate) isBatch() bool { return c.Label() == "backfill" || c.Label() == "slurm" }
+func (c *Candidate) isBatch() bool { return answer.IsBatch(c.Label()) }
 
 // ownRows returns the rows that have the scheduler of the first step, with or without changes.
 func (s *Steps) ownRows() []*Candidate {

@@ -56,7 +56,8 @@ func uplinksClause(oversubscription float64, isHashed, isGuessed bool) answer.Se
 	}
 	clause := answer.Sentence{Text: fmt.Sprintf(format, shareOfBandwidth(oversubscription), ratioText(oversubscription))}
 	if isGuessed {
-		clause.Hint = ". State your network, as in --set fabric=h100-roce --set uplinks=4:1"
+		clause.Code = answer.StatesNetwork
+		clause.Hint = ". If you have InfiniBand, state its ratio, as in --set uplinks=4:1. If you have Ethernet, add --set fabric.flows=16 to that"
 	}
 	return clause
 }

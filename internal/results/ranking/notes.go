@@ -134,7 +134,8 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		case losers != "":
 			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.key() })
 			n := notice.Warning(notice.GroupsLose, "%s", text.Sentence(under+", "+losers)).WithShort("%s, %s.", c.opening(), shortLosses(own))
-			if slices.ContainsFunc(traded, own[0].isOfSameGroup) { // the note on the queues has said it
+			isSaid := slices.ContainsFunc(traded, own[0].isOfSameGroup) // by the note on the queues
+			if isSaid || !slices.ContainsFunc(own, Loss.isNoticed) {
 				n = n.Weighing(notice.Background)
 			}
 			n.Policies = lists.Map(same, (*Candidate).Label)
@@ -145,6 +146,9 @@ func (f *Finding) lossNotes() (notes notice.List) {
 				c.under(), delay(c, longest), delay(other, longest), other.under()).
 				WithShort("%s, the longest delay of a job is %s, against %s %s.",
 					c.opening(), rounded(c, longest), rounded(other, longest), other.under())
+			if c.Amount(longest) < leastNoticedDelay {
+				n = n.Weighing(notice.Background)
+			}
 			n.Policies = lists.Map(same, (*Candidate).Label)
 			notes.Add(n)
 		case f.Outcome != TradeOff && slices.ContainsFunc(c.Runs, hasGroups):
@@ -169,6 +173,12 @@ func (f *Finding) queueNotes() (notice.List, []*Loss) {
 	}
 	return nil, nil
 }
+
+// leastNoticedDelay is in seconds. A shorter delay is no reason to prefer one of several rows that are about as good.
+const leastNoticedDelay = 600
+
+// isNoticed is false for a delay of a few minutes.
+func (l Loss) isNoticed() bool { return l.Metric == metrics.UndoneWork || l.Value >= leastNoticedDelay }
 
 // isOfSameGroup reports whether two losses befall one group under one candidate.
 func (l Loss) isOfSameGroup(other *Loss) bool {

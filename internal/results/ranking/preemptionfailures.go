@@ -42,7 +42,7 @@ func PreemptionFailureNote(where string, f *metrics.PreemptionFailures, isWorst 
 	if isWorst {
 		amount = "up to " + amount
 	}
-	sentence := fmt.Sprintf("%ssimulated preemptions make %s fail, such as %s, because a job may lose only so many pods (backoffLimit or maxRetry)",
+	sentence := fmt.Sprintf("%spreemptions end %s for good in the simulation. Job %s is preempted more often than its backoffLimit or maxRetry allows",
 		where, amount, f.Largest[0])
 	return notice.Doubt(FailedByPreemption, "%s", text.Sentence(sentence)).
 		WithRemedy(". ", "Raise that limit or, except under YuniKorn, give each Job a podFailurePolicy that ignores DisruptionTarget")

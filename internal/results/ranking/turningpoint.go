@@ -110,7 +110,7 @@ func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sente
 			gain = fmt.Sprintf("If your network is ordinary Ethernet, topology is the best choice %s: with topology, %s.", where, delaysClause(narrow.Delays))
 		}
 		return append(answer.Reservation.Of(gain, "You have not stated your network, so gangplan does not recommend topology yet."),
-			answer.Remedy.Of(fmt.Sprintf("To state that network, give --set fabric.flows=%d.", narrow.Flows))...)
+			answer.Sentence{Role: answer.Remedy, Code: answer.StatesNetwork, Text: fmt.Sprintf("To state that network, give --set fabric.flows=%d.", narrow.Flows)})
 	}
 	ratio := ratioText(narrow.Oversubscription)
 	return answer.Reservation.Of(

@@ -1,9 +1,11 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -24,7 +26,7 @@ const (
 // An UnchangedCause has most of the best row's waiting, and about as much under every other row.
 type UnchangedCause struct {
 	Lever Lever
-	Share float64 // of the best row's waiting
+	Share float64 // of the recommended row's waiting, or of the best row's if several are about equally good
 }
 
 // UnchangedCauseIn returns the zero value unless the finding is a choice among policies that leaves long waits.
@@ -52,7 +54,14 @@ func UnchangedCauseIn(f *Finding) UnchangedCause {
 	if main.share <= 0.5 || slices.ContainsFunc(Candidates(f), changesCause) {
 		return UnchangedCause{}
 	}
-	return UnchangedCause{Lever: best.leverFor(main.Metric), Share: main.share}
+
+	// 3. The headline speaks of the recommended row, which need not have the best figures.
+	share := main.share
+	if choice := Choice(f); choice != nil {
+		own := lists.Find(choice.waitShares(), func(w *waitShare) bool { return w.Metric == main.Metric })
+		share = cmp.Or(own, &main).share
+	}
+	return UnchangedCause{Lever: best.leverFor(main.Metric), Share: share}
 }
 
 // TodaysPolicy returns the label of the candidate that was checked against the log, or else that of the best.

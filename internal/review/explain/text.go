@@ -57,6 +57,17 @@ func Formats() []string { return []string{"text", "wide", "json"} }
 type printer struct {
 	tableprint.Printer
 	wide, summed bool
+	start time.Time // as in Document
+}
+
+const dateLayout = "2006-01-02T15:04:05"
+
+// clockWidth is that of the column of times.
+func (p *printer) clockWidth() int {
+	if p.start.IsZero() {
+		return 13
+	}
+	return len(dateLayout)
 }
 
 // Write renders the document. The format wide is text with nothing left out.
@@ -64,7 +75,7 @@ func (d *Document) Write(w io.Writer, format string) error {
 	if format == "json" {
 		return tableprint.WriteJSON(w, d)
 	}
-	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide"}
+	p := &printer{Printer: tableprint.Printer{W: w}, wide: format == "wide", start: d.Start}
 	p.dump(d)
 	p.Notices(d.Notices.Notices().Strings())
 	for i, r := range d.Runs {
@@ -131,8 +142,11 @@ func span(ns int64) string {
 	return tableprint.Duration(float64(ns) / 1e9)
 }
 
-// clock writes a time to the second, as --at reads it.
-func clock(ns int64) string {
+// clock writes a time to the second, as --at reads it. That is a date if the jobs have dates.
+func (p *printer) clock(ns int64) string {
+	if !p.start.IsZero() {
+		return p.start.Add(time.Duration(ns)).Format(dateLayout)
+	}
 	s := ns / 1e9
 	t := fmt.Sprintf("%dh%02dm%02ds", s/3600%24, s/60%60, s%60)
 	if s >= 86400 {
@@ -143,10 +157,10 @@ func clock(ns int64) string {
 
 func (p *printer) overview(r *Run) {
 	waiting := slices.DeleteFunc(slices.Clone(r.Jobs), func(j *Job) bool { return j.At.Reason == "" })
-	p.Printf("\nAt %s: %s running, %s waiting.\n", clock(*r.At), text.Count(len(r.Jobs)-len(waiting), "job"),
+	p.Printf("\nAt %s: %s running, %s waiting.\n", p.clock(*r.At), text.Count(len(r.Jobs)-len(waiting), "job"),
 		text.Number(float64(len(waiting)), 0))
 	if *r.At > r.End {
-		p.Printf("The run ended at %s.\n", clock(r.End))
+		p.Printf("The run ended at %s.\n", p.clock(r.End))
 	}
 	for i, j := range waiting {
 		if i == shownJobs && !p.wide {
@@ -170,11 +184,11 @@ func (p *printer) job(r *Run, j *Job) {
 	case r.At == nil:
 		p.life(r, j)
 	case j.At != nil:
-		p.say("At "+clock(*r.At)+":", p.describe(j, j.At))
+		p.say("At "+p.clock(*r.At)+":", p.describe(j, j.At))
 	case *r.At < j.Submit:
-		p.Printf("At %s it is not submitted yet; that is at %s.\n", clock(*r.At), clock(j.Submit))
+		p.Printf("At %s it is not submitted yet; that is at %s.\n", p.clock(*r.At), p.clock(j.Submit))
 	default:
-		p.Printf("At %s it has ended.\n", clock(*r.At))
+		p.Printf("At %s it has ended.\n", p.clock(*r.At))
 	}
 }
 
@@ -229,11 +243,11 @@ func (j *Job) bookedText() string {
 func (s *Stretch) lacksGPUs() bool { return s.meters.booked.most > 0 && !s.outlasts(s.BookedFor) }
 
 func (p *printer) line(at int64, length, what string) {
-	p.say(fmt.Sprintf("%13s %7s ", clock(at), length), what)
+	p.say(fmt.Sprintf("%*s %7s ", p.clockWidth(), p.clock(at), length), what)
 }
 
 func (p *printer) life(r *Run, j *Job) {
-	p.Printf("\n%13s %7s  %s\n", "time", "lasts", "what happens")
+	p.Printf("\n%*s %7s  %s\n", p.clockWidth(), "time", "lasts", "what happens")
 	rest := j.Stretches
 	for _, e := range j.Events {
 		n := 0

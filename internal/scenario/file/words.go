@@ -3,6 +3,7 @@ package file
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -105,4 +106,33 @@ func jobWords(when JobSelector) string {
 		return "some " + model + " jobs"
 	}
 	return "some jobs"
+}
+
+// Sentence names the prices from which a monthly cost follows. It is "" for nil, and if there is no price.
+func (p *Prices) Sentence() string {
+	if p == nil {
+		return ""
+	}
+	var each []string
+	add := func(prices map[string]float64, unit string) {
+		for _, model := range slices.Sorted(maps.Keys(prices)) {
+			kind := text.OneLine(model) + " " + unit
+			if model == "default" && len(p.GPUHour)+len(p.NodeHour) > 1 {
+				kind = "other " + unit
+			} else if model == "default" {
+				kind = unit
+			}
+			price := text.Trimmed(prices[model], 6)
+			if _, decimals, _ := strings.Cut(price, "."); len(decimals) == 1 {
+				price += "0"
+			}
+			each = append(each, strings.TrimSpace(price+" "+text.OneLine(p.Currency))+" for each "+kind)
+		}
+	}
+	add(p.GPUHour, "GPU")
+	add(p.NodeHour, "node")
+	if each == nil {
+		return ""
+	}
+	return "The costs rest on your hourly price of " + text.List(each) + "."
 }

@@ -129,6 +129,6 @@ func (m *maintenance) note(jobs *joblist.List, r *stage.Report) {
 		return
 	}
 	ids := lists.Map(m.benchmarks, func(h heldGPUs) string { return jobs.Job(h.job).ID })
-	r.Caveat("maintenance-not-copied", "the log has %s (%s) only while the cluster was otherwise almost empty, as in a maintenance window: "+
-		"gangplan does not copy jobs of that size, and keeps the copies of other jobs out of that time", text.Count(len(ids), "large job"), text.Few(ids, 3))
+	r.Caveat("maintenance-not-copied", "the cluster was otherwise almost empty while it ran the log's %s (%s), so gangplan takes those times for maintenance. "+
+		"The added demand has no jobs of that size, and none of its jobs runs at those times", text.Count(len(ids), "large job"), text.Few(ids, 3))
 }

@@ -58,7 +58,7 @@ func (l *Log) carryEarlierPart(log *joblist.List, from int64, kept *joblist.List
 		carried++
 	}
 
-	r.Assume("warm-start-from-log", "warm start: %s from the earlier part of the log", text.Count(carried, "job"))
+	r.Assume("warm-start-from-log", "the replay begins with %s from the earlier part of the log", text.Count(carried, "job"))
 	return from - log.Job(0).Submit
 }
 
@@ -98,7 +98,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	period, own := submitted.Period(), jobs.Len()
 	work := demand.WorkOf(demand.Arriving(jobs), submitted, float64(period))
 	if period == 0 || work.IsBatch() {
-		r.Assume("batch-starts-empty", "no warm start: the jobs are submitted as one batch")
+		r.Assume("batch-starts-empty", "the cluster starts empty, because the jobs are submitted as one batch")
 		return
 	}
 	if work.MeanDuration() > maxCycles*float64(period) {
@@ -131,10 +131,10 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	}
 	limitPods(jobs, r)
 	jobs.Sort()
-	note := notice.Assumption(WarmStartFromCycles, "warm start: %s from earlier cycles, as if the jobs repeated every %s",
+	note := notice.Assumption(WarmStartFromCycles, "the replay begins with the %s that would still be running if the same jobs had been submitted every %s before",
 		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
-		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a period", note.Text, 100*addedWork/ownWork)
+		note = notice.KindGuessed.Note(note.Code, "%s. The period is so short that those jobs add %.0f%% to its work", note.Text, 100*addedWork/ownWork)
 	}
 	r.Assumptions.Add(note)
 }
@@ -164,7 +164,7 @@ func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.
 			"work, so that waits are too short", file.Duration(earlierPart/1e9*1e9), 100*late).
 			WithRemedy("; ", "begin the window later, or with the log"))
 	default:
-		r.Warnings.Add(notice.Doubt(notice.LateWork, "the cluster starts empty, and %.0f %% of the log's work lies after its last submission: if such jobs ran "+
-			"before too, waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm adds them"))
+		r.Warnings.Add(notice.Doubt(notice.LateWork, "the replay starts on an empty cluster, but the jobs are so long that %.0f%% of their work is done after the last job arrives. "+
+			"If such jobs were already running when the log began, the real waits are longer", 100*late).WithRemedy(". ", "To add such jobs, give --set workload.start=warm"))
 	}
 }

@@ -14,6 +14,7 @@ import (
 const (
 	firstDraw = time.Second // shorter work shows nothing
 	nextDraw  = 200 * time.Millisecond
+	nextLog   = 20 * time.Second
 
 	barCells  = 16
 	lineWidth = 79 // a line that wraps cannot be overwritten
@@ -39,7 +40,16 @@ func Show(ctx context.Context, out io.Writer, firstStage string) context.Context
 	return show(ctx, out, firstStage)
 }
 
+// Log is Show for a file, which gets a whole line every 20 seconds.
+func Log(ctx context.Context, out io.Writer, firstStage string) context.Context {
+	return start(ctx, firstStage, func(l *line, stopped <-chan struct{}) { l.log(out, stopped) })
+}
+
 func show(ctx context.Context, out io.Writer, firstStage string) context.Context {
+	return start(ctx, firstStage, func(l *line, stopped <-chan struct{}) { l.draw(out, stopped) })
+}
+
+func start(ctx context.Context, firstStage string, write func(l *line, stopped <-chan struct{})) context.Context {
 	l := &line{began: time.Now(), stage: stage{name: firstStage, began: time.Now()}}
 	stopped := make(chan struct{})
 	var drawing sync.WaitGroup
@@ -48,7 +58,7 @@ func show(ctx context.Context, out io.Writer, firstStage string) context.Context
 		drawing.Wait()
 	})
 
-	drawing.Go(func() { l.draw(out, stopped) })
+	drawing.Go(func() { write(l, stopped) })
 	return context.WithValue(ctx, lineKey{}, l)
 }
 
@@ -71,6 +81,20 @@ func (l *line) draw(out io.Writer, stopped <-chan struct{}) {
 			if width > 0 {
 				fmt.Fprintf(out, "\r%*s\r", width, "")
 			}
+			return
+		}
+	}
+}
+
+func (l *line) log(out io.Writer, stopped <-chan struct{}) {
+	for {
+		select {
+		case <-time.After(nextLog):
+			l.mu.Lock()
+			words := l.stage.words()
+			l.mu.Unlock()
+			fmt.Fprintf(out, "still working after %s: %s\n", time.Since(l.began).Truncate(time.Second), words)
+		case <-stopped:
 			return
 		}
 	}

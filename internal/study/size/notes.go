@@ -77,7 +77,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	}
 
 	chosen := f.proposed()
-	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.preemptionFailureNotes(), f.overloadNotes(),
+	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.unfitNotes(q), f.preemptionFailureNotes(q), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.AlternativeNotes(),
@@ -172,7 +172,15 @@ func (f *PolicyResult) weightOfRejected() notice.Weight {
 	return notice.Background
 }
 
-// undoneNotes names the jobs that never finish at the answer, and an earlier value at which some never fit.
+// onValue begins a sentence on a point.
+func (q *Question) onValue(p *Point) string {
+	if q.buysNodes() {
+		return "On " + text.Count(p.Nodes(), "node")
+	}
+	return "With the value " + label(p.Values)
+}
+
+// undoneNotes names the jobs that never finish at the answer.
 func (f *PolicyResult) undoneNotes() (notes notice.List) {
 	p := f.decisive()
 	where := "At " + label(p.Values)
@@ -189,11 +197,16 @@ func (f *PolicyResult) undoneNotes() (notes notice.List) {
 		jobs := text.Count(int(math.Ceil(undone)), "job")
 		notes.Add(notice.Doubt(notice.UndoneWork, "%s, %s can never finish.", where, jobs).WithRemedy(". ", "The command run says why"))
 	}
+	return notes
+}
+
+// unfitNotes names a value before the answer at which some jobs never fit.
+func (f *PolicyResult) unfitNotes(q *Question) (notes notice.List) {
 	smaller, _ := f.aroundAnswer()
 	if unfit := lists.Find(smaller, func(p *Point) bool { return p.isRejectedAs(decide.LeavesJobsOut) }); unfit != nil {
-		notes.Add(notice.Doubt(onlyUnfit, "At %s the targets hold, but %s can never fit.", label(unfit.Values), workText(unfit.Undone.NeverFits)).
+		notes.Add(notice.Doubt(onlyUnfit, "%s, the targets are met, but %s can never fit.", q.onValue(unfit), workText(unfit.Undone.NeverFits)).
 			WithRemedy("; ", "--allow-never-fits accepts that").
-			WithShort("The target holds only where some jobs never fit. To accept that, give --allow-never-fits.").
+			WithShort("%s, the target is met only because some jobs are too large to run. To accept that, give --allow-never-fits.", q.onValue(unfit)).
 			Weighing(f.weightOfRejected()))
 	}
 	return notes

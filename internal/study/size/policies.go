@@ -91,6 +91,35 @@ func (a *Answer) underOtherPolicies(leader *PolicyResult) []string {
 	return []string{a.neededSentence(others)}
 }
 
+const onOtherPolicies notice.Code = "on-other-policies"
+
+// otherSchedulers returns all that a brief can leave out because it concerns schedulers which the site is known not to run. It is nil
+// if one of those would need fewer nodes than today's scheduler, and for an answer that was read.
+func (a *Answer) otherSchedulers() *answer.Omission {
+	if a.question == nil || len(a.Policies) == 1 || a.Doubts != nil {
+		return nil
+	}
+	today := a.underTodaysPolicy()
+	if today == nil || !a.question.hasLog || !a.question.given.Today().IsKnown() {
+		return nil
+	}
+	savesNodes := func(f PolicyResult) bool {
+		return f.sufficient != nil && (today.sufficient == nil || f.sufficient.Nodes() < today.sufficient.Nodes())
+	}
+	if !a.eachPolicyIsTodays() && slices.ContainsFunc(a.Policies, savesNodes) {
+		return nil
+	}
+
+	others := &answer.Omission{Codes: []notice.Code{onOtherPolicies}, Policies: []string{today.Policy}}
+	ofToday := (&Answer{Policies: []PolicyResult{*today}}).AssumedClauses()
+	for _, clause := range a.AssumedClauses() {
+		if !slices.ContainsFunc(ofToday, func(own answer.Sentence) bool { return own.Code == clause.Code }) {
+			others.Codes = append(others.Codes, clause.Code)
+		}
+	}
+	return others
+}
+
 // neededSentence gives the answers under some policies.
 func (a *Answer) neededSentence(results []PolicyResult) string {
 	var each []string
@@ -129,7 +158,7 @@ func (a *Answer) comparedGrowth() []string {
 		return nil
 	}
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
-	return []string{"Under " + ranking.SchedulerOf(f.Policy) + ": " + l.OfTarget(a.question.Growth)}
+	return []string{answer.Under([]string{ranking.SchedulerOf(f.Policy)}, l.OfTarget(a.question.Growth))}
 }
 
 // needed is the Answer in words.
@@ -179,7 +208,7 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		n := slices.MaxFunc(same, func(x, y notice.Note) int { return cmp.Compare(x.Weight, y.Weight) })
 		n.Policies = lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
 		if len(n.Policies) < len(a.Policies) {
-			n.Short = text.List(lists.Map(n.Policies, ranking.SchedulerOf)) + ": " + n.Brief()
+			n.Short = answer.Under(lists.Map(n.Policies, ranking.SchedulerOf), n.Brief())
 		}
 		joined = append(joined, n)
 	}

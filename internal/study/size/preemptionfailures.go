@@ -60,7 +60,7 @@ func (p *Point) preemptionFailures() (worst *metrics.PreemptionFailures) {
 
 // preemptionFailureNotes counts the failed jobs at the decisive point, or else those of today. It also names the last value before
 // the answer that only those failures rule out.
-func (f *PolicyResult) preemptionFailureNotes() (notes notice.List) {
+func (f *PolicyResult) preemptionFailureNotes(q *Question) (notes notice.List) {
 	points := []*Point{f.decisive()}
 	if f.Today != nil && f.Today.point != nil {
 		points = append(points, f.Today.point)
@@ -68,7 +68,7 @@ func (f *PolicyResult) preemptionFailureNotes() (notes notice.List) {
 	for _, p := range points {
 		if failed := p.preemptionFailures(); failed != nil {
 			isWorst := len(p.Seeds) > 1 || p.Seeds[0].basis.Replays > 1
-			notes.Add(ranking.PreemptionFailureNote("at "+label(p.Values)+", ", failed, isWorst))
+			notes.Add(ranking.PreemptionFailureNote(q.onValue(p)+", ", failed, isWorst))
 			break
 		}
 	}
@@ -76,8 +76,8 @@ func (f *PolicyResult) preemptionFailureNotes() (notes notice.List) {
 	smaller, _ := f.aroundAnswer()
 	for i := range slices.Backward(smaller) {
 		if p := &smaller[i]; slices.ContainsFunc(p.Seeds, func(s Seed) bool { return s.gainsByFailures }) {
-			notes.Add(notice.Doubt(ranking.FailedByPreemption, "At %s the target holds only because simulated preemptions make %s fail, so that does not count.",
-				label(p.Values), ranking.FailedJobs(p.preemptionFailures())))
+			notes.Add(notice.Doubt(ranking.FailedByPreemption, "%s, the target is met only because preemptions end %s for good. gangplan therefore rejects that result.",
+				q.onValue(p), ranking.FailedJobs(p.preemptionFailures())))
 			break
 		}
 	}

@@ -221,7 +221,7 @@ func reachOf(schedule *answer.Schedule) []int {
 // scheduleOn sizes some months with the kinds and the quotas that a ladder gives its nodes.
 func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (*answer.Schedule, error) {
 	q := f.search.q
-	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency, Today: q.todaysNodes, Headroom: q.Headroom}
+	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency, Prices: q.given.Parsed().Prices.Sentence(), Today: q.todaysNodes, Headroom: q.Headroom}
 	if f.raisesFirst() {
 		schedule.Changes = quotagap.RaiseAction(f.gap)
 	}
