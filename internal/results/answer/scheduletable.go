@@ -145,6 +145,29 @@ func (t *ScheduleTable) Grid() tableprint.Grid {
 	return tableprint.Grid{Header: header, Rows: t.Rows, Words: 1}
 }
 
+// Grids returns the cells as one table for each group, under its title. Each begins with the columns that precede the groups.
+func (t *ScheduleTable) Grids() (grids []tableprint.Grid) {
+	if len(t.Groups) == 0 {
+		return []tableprint.Grid{t.Grid()}
+	}
+	for i, g := range t.Groups {
+		end := len(t.Header)
+		if i+1 < len(t.Groups) {
+			end = t.Groups[i+1].From
+		}
+		own := func(cells []string) (kept []string) {
+			for at, cell := range cells { // a stored table may have been edited
+				if at < t.Groups[0].From || g.From <= at && at < end {
+					kept = append(kept, cell)
+				}
+			}
+			return kept
+		}
+		grids = append(grids, tableprint.Grid{Title: g.Title(), Header: own(t.Header), Rows: lists.Map(t.Rows, own), Words: 1})
+	}
+	return grids
+}
+
 // IsShown is false for nil.
 func (t *ScheduleTable) IsShown() bool { return t != nil && len(t.Rows) > 0 }
 

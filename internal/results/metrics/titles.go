@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/sim"
 )
 
 // titles has the metrics that follow no pattern.
@@ -227,4 +229,10 @@ func InWords(text string) string {
 func Meaning(m *Metric) string {
 	meaning, _, _ := strings.Cut(m.Doc, ", null")
 	return meaning
+}
+
+// CauseLabel names a cause of evictions in a table or a chart.
+func CauseLabel(c sim.Cause) string {
+	labels := map[sim.Cause]string{sim.CausePodsReady: "pods not ready in time", sim.CauseNotice: "detected as hung"}
+	return cmp.Or(labels[c], spaced(c.String()))
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -57,7 +58,7 @@ func Formats() []string { return []string{"text", "wide", "json"} }
 type printer struct {
 	tableprint.Printer
 	wide, summed bool
-	start time.Time // as in Document
+	start        time.Time // as in Document
 }
 
 const dateLayout = "2006-01-02T15:04:05"

@@ -15,6 +15,7 @@ class SweepGrid {
     panels.onclick = event => this.select(event.target.closest('[data-cell]'));
     panels.onkeydown = event => this.press(event);
     panels.addEventListener('focusin', event => this.makeTabStop(event.target));
+    this.part('.save').onclick = () => saveGrid(this);
     addEventListener('hashchange', () => this.openAddress());
 
     root.hidden = false;
@@ -263,6 +264,7 @@ class SweepGrid {
     const isSelected = row => row.key === cell?.key;
     const rows = !cell || shortRows.some(isSelected) ? shortRows : [...shortRows, cell];
     table.replaceChildren();
+    table.style.setProperty('--figures', headings.length);
 
     const head = add(add(table, 'thead'), 'tr');
     rows[0].labels.forEach(() => add(head, 'th'));

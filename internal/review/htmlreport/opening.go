@@ -2,6 +2,7 @@ package htmlreport
 
 import (
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -43,8 +44,10 @@ func (p *Page) result(folder string) deck.Result {
 // PageTable returns the table of the screen as the template takes it.
 func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table.Grid()} }
 
-// PageSchedule is PageTable for the schedule of purchases.
-func (o *opening) PageSchedule() answer.Table { return answer.Table{Grid: o.Schedule.Grid()} }
+// PageSchedule is PageTable for the schedule of purchases. Each of its sizes has a table, so that a narrow page has room for the costs.
+func (o *opening) PageSchedule() []answer.Table {
+	return lists.Map(o.Schedule.Grids(), func(g tableprint.Grid) answer.Table { return answer.Table{Grid: g} })
+}
 
 // PageTeams is PageTable for the teams of a what-if.
 func (o *opening) PageTeams() answer.Table { return answer.Table{Grid: o.Teams.Grid()} }

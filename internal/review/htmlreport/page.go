@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -60,9 +61,11 @@ type Page struct {
 	plan      *planView     // replaces the sections
 	others    []deck.Result // of the further folders of a review
 	isOfSweep bool
-	isOfDemo  bool              // it has its own story, and so no slides
-	isDrawn   bool              // the pictures of its slides
-	rowNames  map[string]string // by the labels of the policies; see rowName
+	isOfDemo  bool                 // it has its own story, and so no slides
+	isDrawn   bool                 // the pictures of its slides
+	rowNames  map[string]string    // by the labels of the policies; see rowName
+	rows      []*ranking.Candidate // of the first table, whose order the details follow; may be nil
+	isWhatIf  bool                 // the runs of the details are not those of today's cluster
 }
 
 type section struct {
@@ -139,6 +142,7 @@ func (p *Page) Write(w io.Writer) error {
 		"script":  p.script,
 		"cells":   cells,
 		"advised": isAdvised,
+		"stacks":  stackedFigures,
 	}).Parse(pageHTML + planHTML)
 	if err != nil {
 		return err
@@ -198,6 +202,16 @@ func cells(t answer.Table, row int) []cell {
 		}
 	}
 	return out
+}
+
+// stackedFigures returns the number of a table's figures if a phone shows them on a line below the labels of each row, and otherwise 0.
+// A few figures fit beside their labels, and too many would not fit even below them.
+func stackedFigures(t answer.Table) int {
+	const fewest, most = 4, 8
+	if figures := len(t.Header) - t.Words; fewest <= figures && figures <= most {
+		return figures
+	}
+	return 0
 }
 
 func isAdvised(t answer.Table, row int) bool { return slices.Contains(t.Recommended, row) }

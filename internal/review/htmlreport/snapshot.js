@@ -54,17 +54,51 @@ class Sheet {
     this.x += 18;
   }
 
+  // table copies the words and the shades of a panel of a sweep. It sets the widths anew, since a phone wraps the headings.
+  table({rows}, {font, fillStyle}) {
+    const {pen} = this, height = 30, widths = [];
+    const placed = [...rows].map(({cells}) => {
+      let next = 0;
+      return [...cells].map(cell => ({cell, from: next, to: next += cell.colSpan}));
+    });
+    pen.font = font;
+    for (const {cell, from, to} of placed.flat()) {
+      widths[from] = Math.max(widths[from] ?? 70, to === from + 1 ? pen.measureText(cell.textContent).width + 20 : 0);
+    }
+    const sum = (from, to) => widths.slice(from, to).reduce((total, width) => total + width, 0);
+    const scale = Math.min(1, SNAPSHOT.width / sum(0));
+
+    pen.textAlign = 'center';
+    for (const cells of placed) {
+      for (const {cell, from, to} of cells.filter(({cell}) => !cell.matches('.repeated'))) {
+        const x = scale * sum(0, from), width = scale * sum(from, to), isShaded = cell.dataset.shade >= 0;
+        const {backgroundColor, color} = getComputedStyle(cell);
+        pen.fillStyle = isShaded ? backgroundColor : '#fff';
+        pen.fillRect(x, this.y, width - 2, height - 2);
+        pen.fillStyle = isShaded ? color : fillStyle;
+        pen.fillText(cell.textContent, x + width / 2, this.y + height - 11, width);
+      }
+      this.newLine(height);
+    }
+    pen.textAlign = 'left';
+  }
+
   picture(canvas, height) {
     this.pen.drawImage(canvas, 0, this.y, SNAPSHOT.width, height);
     this.newLine(height + 4);
   }
 }
 
+const textOf = selector => [...document.querySelectorAll(selector)].map(element => element.textContent.trim()).join(' ');
+
+function writeHeadline(sheet) {
+  sheet.paragraph(textOf('h1'), TEXT_STYLES.title);
+  sheet.paragraph(textOf('.outcome'), TEXT_STYLES.plain);
+}
+
 function fillSheet(sheet, timeline) {
-  const {title, name, plain, small} = TEXT_STYLES;
-  const textOf = selector => document.querySelector(selector)?.textContent.trim();
-  sheet.paragraph(textOf('h1'), title);
-  sheet.paragraph([...document.querySelectorAll('.outcome')].map(p => p.textContent).join(' '), plain);
+  const {name, plain, small} = TEXT_STYLES;
+  writeHeadline(sheet);
   sheet.paragraph(textOf('#look-for'), plain);
 
   sheet.newLine(plain.height + 4);
@@ -81,19 +115,35 @@ function fillSheet(sheet, timeline) {
   }
 
   const rack = byId('rack').value, search = byId('search').value;
-  const caption = [textOf('header p.muted'), textOf('#timeline-notes'),
+  const caption = [document.querySelector('header p.muted')?.textContent, textOf('#timeline-notes'),
     rack && `Only ${rack} is shown.`, search && `The jobs that match "${search}" are highlighted.`,
     timeline.data.qualifications];
   sheet.paragraph(caption.filter(Boolean).join(' '), small);
   return sheet;
 }
 
+// save downloads what a function puts on a sheet. A canvas cannot grow, so a first pass only measures.
+function save(download, fill) {
+  const {canvas} = fill(new Sheet(fill(new Sheet(0)).y));
+  Object.assign(document.createElement('a'), {download, href: canvas.toDataURL('image/png')}).click();
+}
+
 function saveSnapshot(timeline) {
   timeline.panels.forEach(panel => panel.draw(SNAPSHOT.width, SNAPSHOT.heightOfPanels / timeline.panels.length));
-  const height = fillSheet(new Sheet(0), timeline).y; // a canvas cannot grow, so the first pass only measures
-  const {canvas} = fillSheet(new Sheet(height), timeline);
+  save('timeline.png', sheet => fillSheet(sheet, timeline));
   timeline.draw();
+}
 
-  Object.assign(document.createElement('a'), {download: 'timeline.png', href: canvas.toDataURL('image/png')}).click();
+// saveGrid saves the grid of a sweep as its reader has arranged it.
+function saveGrid(grid) {
+  const {name, plain, small} = TEXT_STYLES;
+  save('grid.png', sheet => {
+    writeHeadline(sheet);
+    sheet.newLine(8);
+    sheet.paragraph(grid.data.figures[grid.figureAt].title, name);
+    for (const panel of grid.root.querySelectorAll('.panels table')) sheet.table(panel, {...plain, fillStyle: name.fillStyle});
+    sheet.paragraph([textOf('#sweep .legend small'), document.querySelector('header p.muted')?.textContent, textOf('[aria-label=Caveats] li')].join(' '), small);
+    return sheet;
+  });
 }
 

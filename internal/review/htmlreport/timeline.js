@@ -107,8 +107,7 @@ class Panel {
     pen.globalCompositeOperation = 'source-over';
 
     this.drawRacks(pen);
-    this.drawLabels(pen, held);
-    this.drawTimes(pen);
+    this.drawTimes(pen, this.drawLabels(pen, held));
   }
 
   // drawSegments returns the rectangles to label: the widest held one of each job and, among few jobs, also its widest running one.
@@ -136,6 +135,7 @@ class Panel {
     return [...held.values(), ...running.values()];
   }
 
+  // drawLabels returns the places that it has taken.
   drawLabels(pen, held) {
     const drawn = [];
     for (const {s, x, y, width} of held.sort((a, b) => b.s.state - a.s.state || b.width - a.width).slice(0, 30)) {
@@ -151,6 +151,7 @@ class Panel {
       pen.fillStyle = '#fff';
       pen.fillText(text, middle - half + 4, y);
     }
+    return drawn;
   }
 
   drawRacks(pen) {
@@ -170,7 +171,8 @@ class Panel {
     });
   }
 
-  drawTimes(pen) {
+  // drawTimes keeps its marks off the labels of the jobs.
+  drawTimes(pen, labels) {
     const {from, to, single, submits} = this.timeline, least = (to - from) * 90 / Math.max(90, this.width - LEFT);
     const step = [0.1, 1, 5, 15, 60, 300, 900, 3600, 10800, 21600, 43200].find(s => s >= least) ?? Math.ceil(least / 86400) * 86400;
     const label = (text, x, y) => pen.fillText(text, Math.min(x + 3, this.width - pen.measureText(text).width), y);
@@ -180,10 +182,18 @@ class Panel {
       pen.fillRect(this.x(t), this.height, 1, 5);
       label(start ? date(start + t) : clock(t), this.x(t), this.height + 12);
     }
-    for (const [text, t, y] of [['run ends', this.end, this.height - 7], ['submitted', submits[single], 8]]) {
+    const heights = Array.from({length: Math.floor(this.height / 15)}, (_, line) => 8 + 15 * line);
+    for (const [text, t, tried] of [['run ends', this.end, heights.map(y => this.height - y)], ['submitted', submits[single], heights]]) {
       if (!(from <= t && t < to)) continue;
-      pen.fillRect(this.x(t), 0, 1, this.height);
-      label(text, this.x(t), y);
+      const x = this.x(t), half = pen.measureText(text).width / 2, middle = Math.min(x + 3 + half, this.width - half);
+      const y = tried.find(y => !labels.some(other => Math.abs(other.y - y) < 14 && Math.abs(other.middle - middle) < other.half + half)) ?? tried[0];
+      let top = 0;
+      for (const crossed of labels.filter(other => Math.abs(other.middle - x) < other.half).sort((a, b) => a.y - b.y)) {
+        pen.fillRect(x, top, 1, Math.max(0, crossed.y - 7 - top));
+        top = crossed.y + 7;
+      }
+      pen.fillRect(x, top, 1, this.height - top);
+      label(text, x, y);
     }
   }
 
@@ -378,6 +388,8 @@ class Timeline {
     this.highlight([job], byId('search').value = this.data.names[job]);
     this.showFound(this.submits[job] + seconds);
     panel.canvas.scrollIntoView({block: 'center'});
+    panel.cursor = undefined; // it may be outside the new period
+    panel.canvas.focus({preventScroll: true});
   }
 
   highlight(jobs, text) {

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/internal/review/explain"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -39,6 +41,28 @@ func (p *panel) findLongWaits() {
 			p.longWaits = append(p.longWaits, w)
 		}
 	}
+}
+
+// fewJobs is the number up to which the timeline labels every job, as FEW_JOBS in timeline.js says.
+const fewJobs = 12
+
+// nameBlockers adds to each reason the job that stood in the way, as explain names it. That takes further replays, so only a
+// scenario of a few jobs gets it.
+func (p *panel) nameBlockers(cfg *sim.Config, replay explain.Replay) error {
+	if cfg.NumJobs() > fewJobs || len(p.longWaits) == 0 {
+		return nil
+	}
+	told, err := (&explain.Question{Worst: "wait", Top: waitreason.Longest}).Answer(p.name, cfg, replay)
+	if err != nil {
+		return err
+	}
+	for _, job := range told.Jobs {
+		w := lists.Find(p.longWaits, func(w *longWait) bool { return w.job == job.Index })
+		if blocker := job.Blocker(p.reasons[job.Index].Name); w != nil && blocker != "" {
+			w.reason += ", and job " + blocker + " is in its way"
+		}
+	}
+	return nil
 }
 
 // reasonInWords names a scheduler's limit, to which the meaning of the reason only refers.

@@ -100,11 +100,14 @@ func blockedBands(all []amounts) []band {
 		large = slices.Delete(large, smallest, smallest+1)
 	}
 	large = append(large, rest)
-	for i, color := range figure.Shades(purple, len(large)) {
-		large[i].color = color
+	for i := range large {
+		large[i].color = blockedColors[i]
 	}
 	return large
 }
+
+// blockedColors differ in hue, and neighbours also in lightness. They are for the four largest reasons and the rest.
+var blockedColors = []figure.Color{{R: 84, G: 39, B: 143}, {R: 240, G: 150, B: 200}, {R: 150, G: 30, B: 90}, {R: 175, G: 170, B: 235}, {R: 20, G: 85, B: 90}}
 
 // windowHours returns the GPU-hours of a run's measurement window by account.
 func windowHours(r *Run) (hours amounts) {

@@ -2,8 +2,8 @@ package plots
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -110,9 +110,7 @@ func evictionsByCause(in *runSet, jobs [][]job) *figure.Bars {
 	}
 	names := make([]string, sim.NumCauses)
 	for c := range sim.NumCauses {
-		names[c] = strings.ReplaceAll(c.String(), "_", " ")
+		names[c] = metrics.CauseLabel(c)
 	}
-	names[sim.CausePodsReady] = "pods not ready in time"
-	names[sim.CauseNotice] = "detected as hung"
 	return byRun(in, names, func(k, i int) int64 { return counts[i][k] }, true)
 }
