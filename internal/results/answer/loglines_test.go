@@ -58,7 +58,7 @@ func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
 
 func TestTheCauseOfAMatchingReplayPrecedesTheUnexplainedShare(t *testing.T) {
 	check := checkWith(0.1, false)
-	recorded := inSentences(recordedWaiting(check, Text)...)
+	recorded := inSentences((&Answer{Brief: &Brief{Check: check}}).recordedWaiting(Text)...)
 	check.ReplayCauses = metrics.WaitShares{{Label: "no topology domain has room", Share: 0.9}}
 
 	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines(Text)

@@ -7,7 +7,7 @@ import (
 
 func TestQueueThatGainsOnlyByGPUHoursSaysSo(t *testing.T) {
 	o := Outcome{Queues: []Queue{{Name: "q", Trend: Improved, Delay: Measure{Trend: Steady}}}}
-	if got := tableOf("queue", o.Queues, false).Rows[0][1]; got != "better in work delay" {
+	if got := tableOf("queue", o.Queues, Options{}).Rows[0][1]; got != "better in work delay" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -18,7 +18,7 @@ func TestQueueThatLosesOnlyByGPUHoursSaysSo(t *testing.T) {
 		Delay:     Measure{Before: new(7200.0), After: new(3600.0), Trend: Improved},
 		WorkDelay: Measure{Before: new(7200.0), After: new(9000.0), Trend: Worsened},
 	}, {Name: "other", Trend: Steady}}}
-	if got := tableOf("queue", o.Queues, false).Rows[0][1]; got != "worse in work delay" {
+	if got := tableOf("queue", o.Queues, Options{}).Rows[0][1]; got != "worse in work delay" {
 		t.Errorf("the table has %q", got)
 	}
 	if got := o.worstGroup(); got != "queue q in work delay: +25.0%" {

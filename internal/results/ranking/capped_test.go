@@ -25,7 +25,7 @@ func TestAnEffectNamesTheJobsThatOnlyTheWhatIfFinishes(t *testing.T) {
 	today, capped := logged("a", 100, 1000, 0), logged("a", 1000, 1000, 0)
 	today.Runs[0].Metrics = metrics.Values{{Name: metrics.UndoneJobs, Number: 2}}.With(today.Runs[0].Metrics)
 
-	if figures, _ := NewEffect("a cap", &today, &capped).figures(); !strings.HasPrefix(figures, "2 more jobs finish") {
+	if figures, _ := NewEffect("a cap", &today, &capped).figures(false); !strings.HasPrefix(figures, "2 more jobs finish") {
 		t.Errorf("figures = %q, want the two jobs first", figures)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -59,7 +60,7 @@ func TestADetailOnOtherSchedulersLeavesTheDoubtOfAnEffect(t *testing.T) {
 		runs[2].Further = []metrics.Run{own}
 
 		f := Rank(ByPolicy(runs))
-		isDetail, isDoubt := Notes(f).Has(notice.LostFromStart), EffectIn(f).Notes().Has(LostFromStart)
+		isDetail, isDoubt := Notes(f).Has(notice.LostFromStart), EffectIn(f).Notes().Has(notice.LostFromStart)
 		if isDoubt != isWhatIf || isDetail == isWhatIf {
 			t.Errorf("what-if %t: the lack of checkpoints is a detail: %t, and a doubt of the effect: %t", isWhatIf, isDetail, isDoubt)
 		}
