@@ -32,7 +32,8 @@ func TestNotesStandWhereTheirWeightPutsThem(t *testing.T) {
 	const lead = `Simulated two.
 
 > Do not act on this result.
-> Not modelled: jobs are hidden; the simulated load is therefore wrong.
+> The simulation lacks the following: jobs are hidden; the simulated load is
+> therefore wrong.
 
 `
 	const rest = `nodes  wait
@@ -41,7 +42,7 @@ func TestNotesStandWhereTheirWeightPutsThem(t *testing.T) {
 Also:     first wins.
 
 ! The start is empty.
-! Not modelled: volumes; hooks.
+! The simulation lacks the following: volumes; hooks.
 ! One.
 
 More:  -o table shows all figures, 2 more caveats and 1 assumption.

@@ -24,7 +24,7 @@ func TestEachSizeIsMeasuredAgainstThatWithHeadroom(t *testing.T) {
 		"short of a busier month":        {buying, 41, Chance{0.7, 0.7}},
 		"with headroom":                  {buying, 42, Chance{0.8, 0.8}},
 		"far more":                       {buying, 200, Chance{0.85, 0.85}},
-		"today between the sizes":        {&Odds{Today: 12, Fewest: 10, WithHeadroom: 14, Headroom: 0.2}, 12, Chance{0.5, 0.8}},
+		"today between the sizes":        {&Odds{Today: 12, Fewest: 10, WithHeadroom: 14, Headroom: 0.2}, 12, Chance{Low: 0.5}},
 		"today far above the headroom":   {&Odds{Today: 50, Fewest: 10, WithHeadroom: 12, Headroom: 0.2}, 50, Chance{0.8, 0.8}},
 		"spare nodes without a headroom": {&Odds{Today: 50, Fewest: 10, Headroom: 0.2}, 50, Chance{Low: 0.5}},
 		"the smallest size of a sweep":   {&Odds{Fewest: 40, MayBeFewer: true}, 40, Chance{Low: 0.5}},

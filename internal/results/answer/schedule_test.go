@@ -44,10 +44,10 @@ func TestAScheduleKeepsThePremisesThatItDoesNotState(t *testing.T) {
 func TestAScheduleNamesNoLaterDateThanItsTableNeeds(t *testing.T) {
 	days := []string{"2026-10-01", "2026-11-01", "2026-12-01", "2027-01-01"}
 	for want, sizes := range map[string][]int{
-		"8 nodes by October 1":                                                                       {33, 33},
-		"8 nodes by November 1, and 1 more by January 1, 2027":                                       {25, 33, 33, 34},
-		"8 nodes by October 1, then 8 more by November 1, and 4 more by December 1":                  {33, 41, 45},
-		"8 nodes by October 1, then 8 more by November 1, and another 5 in steps from December 1 on": {33, 41, 45, 46},
+		"8 nodes to be running by October 1":                                                                       {33, 33},
+		"8 nodes to be running by November 1, and 1 more by January 1, 2027":                                       {25, 33, 33, 34},
+		"8 nodes to be running by October 1, then 8 more by November 1, and 4 more by December 1":                  {33, 41, 45},
+		"8 nodes to be running by October 1, then 8 more by November 1, and another 5 in steps from December 1 on": {33, 41, 45, 46},
 	} {
 		s := &Schedule{Today: 25}
 		for i, nodes := range sizes {

@@ -24,6 +24,8 @@ const (
 	mostLinesWithin = 2
 	mostShareWithin = 0.4
 	mostPoints      = 50
+	// In a narrower chart, as on a phone, the only free place for a name may be beside the other line.
+	leastWidthWithin = 4 * vg.Inch
 )
 
 // lineNamesWidth is that of the strip on the right in which a chart names its lines. It is 0 if a name is too long, or a line
@@ -68,6 +70,9 @@ func (c *Chart) namesLinesWithin(area vg.Length) bool {
 		return false
 	}
 	p := &c.Panels[0]
+	if len(p.Lines) > 1 && area < leastWidthWithin {
+		return false
+	}
 	needsLegend := func(l Line) bool {
 		_, hasEnd := l.end()
 		return l.Name == "" || !hasEnd || len(l.Points) > mostPoints || smallStyle.Width(l.Name)+nameIndent > vg.Length(mostShareWithin*area)

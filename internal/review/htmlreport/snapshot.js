@@ -142,7 +142,9 @@ function saveGrid(grid) {
     sheet.newLine(8);
     sheet.paragraph(grid.data.figures[grid.figureAt].title, name);
     for (const panel of grid.root.querySelectorAll('.panels table')) sheet.table(panel, {...plain, fillStyle: name.fillStyle});
-    sheet.paragraph([textOf('#sweep .legend small'), document.querySelector('header p.muted')?.textContent, textOf('[aria-label=Caveats] li')].join(' '), small);
+    sheet.newLine(small.height + 4);
+    for (const entry of grid.root.querySelectorAll('.legend small')) sheet.write(entry.textContent, small);
+    sheet.paragraph([document.querySelector('header p.muted')?.textContent, textOf('[aria-label=Caveats] li')].join(' '), small);
     return sheet;
   });
 }

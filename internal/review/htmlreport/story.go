@@ -3,6 +3,7 @@ package htmlreport
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/deck"
@@ -27,7 +28,7 @@ func (p *Page) addStory() error {
 	story := p.review().Story()
 
 	o.Figures = story[0].Tiles
-	if first := story[0].Chart; first != nil {
+	if first := story[0].Chart; first != nil && !o.repeatsGrid(first) {
 		drawn, err := pictureOf(plots.Slide{Chart: first, Answer: o.answer, IsFirst: true})
 		if err != nil {
 			return err
@@ -35,8 +36,9 @@ func (p *Page) addStory() error {
 		o.Lead = []picture{drawn}
 	}
 
+	p.Story = lists.Map(p.others, answerOfOther)
 	for _, s := range story[1:] {
-		repeatsTable := s.Kind == deck.OptionsSlide && p.others == nil
+		repeatsTable := s.Kind == deck.OptionsSlide || o.repeatsGrid(s.Chart)
 		repeatsCaveats := s.Kind == deck.TrustSlide && s.Chart == nil
 		if repeatsTable || repeatsCaveats {
 			continue
@@ -59,6 +61,24 @@ func (p *Page) addStory() error {
 		o.Chart = append(o.Chart, drawn)
 	}
 	return nil
+}
+
+// repeatsGrid reports whether a chart, which may be nil, has the grid that the reader can arrange and save in the opening.
+func (o *opening) repeatsGrid(c *plots.Chart) bool {
+	return o.Grid != nil && len(o.charts) > 0 && c == o.charts[0] && c.Panels[0].Heat != nil
+}
+
+// answerOfOther has the headline of a further folder, and only the rows that it recommends, since the opening has a table of options.
+func answerOfOther(r deck.Result) storySection {
+	screen := r.Answer.Screen(answer.Page)
+	own := storySection{Title: "The answer in the folder " + r.Folder, Words: plots.JoinSentences(screen.Headline...), Foot: screen.Subject}
+	table := screen.Table
+	table.Rows = lists.Filter(table.Rows, func(row answer.Row) bool { return row.Advised })
+	if len(table.Rows) > 0 {
+		own.Table = &answer.Table{Grid: table.Grid()}
+		own.Foot = plots.JoinSentences(append(slices.Clip(screen.Legend), own.Foot)...)
+	}
+	return own
 }
 
 // isToldBy reports whether some slide has a chart, or has the same facts in another chart.

@@ -193,6 +193,9 @@ class Panel {
         top = crossed.y + 7;
       }
       pen.fillRect(x, top, 1, this.height - top);
+      pen.fillStyle = '#fffd';
+      pen.fillRect(middle - half - 2, y - 7, 2 * half + 4, 14);
+      pen.fillStyle = '#1b1f24';
       label(text, x, y);
     }
   }
