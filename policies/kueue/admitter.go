@@ -283,6 +283,7 @@ func (k *admitter) apply(tx *sim.Tx, e *admission.Entry) {
 	switch {
 	case k.hooks.HoldUntil != nil && k.holdsNow(tx.View, e):
 	case e.Status == admission.Assumed:
+		q.isDeferred = false
 		k.admit(tx, e)
 	case e.Requeue == admission.PendingPreemption:
 		k.preempt(tx, q, e)
@@ -306,7 +307,9 @@ func (k *admitter) refuseAlone(w int32, r refusal) {
 	if q.peers.group != nil {
 		k.leave(q)
 	}
-	q.peers.refused = true
+	// A head that alternates between a deferral and a lost place would join a group and leave it again in every other cycle.
+	q.isDeferred = q.isDeferred && !r.parks
+	q.peers.refused = !q.isDeferred
 	if q.sticky == w && k.rules.StickyCleared {
 		q.sticky, k.isQuiet = order.None, false
 		k.epoch++
@@ -342,6 +345,7 @@ func (k *admitter) admit(tx *sim.Tx, e *admission.Entry) {
 // preempt evicts an entry's victims. The entry stays at the head and competes again afterwards.
 func (k *admitter) preempt(tx *sim.Tx, q *clusterQueue, e *admission.Entry) {
 	k.leave(q)
+	q.isDeferred = e.Deferred
 	if k.rules.Sticky && !q.strict {
 		q.sticky = e.Workload
 	}

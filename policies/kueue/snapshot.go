@@ -12,13 +12,25 @@ type snapshot struct {
 	tx     *sim.Tx
 	found  [][]domainAssignment // per queue: the topology assignment of its head
 	shared []*sharedFit         // per queue: if not nil, it stands for found
-	taken  []int32              // heads whose assignments are reserved for this cycle
+	taken  []takenHead          // heads whose assignments are reserved for this cycle
 	gone   int                  // workloads whose removal is simulated
+
+	// While pods exit, a cycle can defer dozens of heads without any search. So the plane gets the reservations, and loses the
+	// exiting pods, only when something reads it. See settle.
+	reserved       int // of taken, those that the plane has
+	hidesExits     bool
+	exitsAreHidden bool // in the plane
 
 	several bool     // the cycle has more than one head
 	free    fitCache // valid for one cycle
+	exited  fitCache // the same without the exiting pods
 	empty   fitCache // valid until a node changes
 	seen    int      // position in the log of the Vacant plane
+}
+
+type takenHead struct {
+	workload   int32
+	assignment *admission.Assignment
 }
 
 // fitCache holds the searches of a plane, which equal jobs share.
@@ -46,6 +58,7 @@ type grantedSet struct {
 func (r *snapshot) begin(tx *sim.Tx, several bool) {
 	r.tx, r.several = tx, several
 	r.free.version++
+	r.exited.version++
 	if _, now, _ := tx.Changes(sim.Vacant, -1); now != r.seen {
 		r.empty.version, r.seen = r.empty.version+1, now
 	}
@@ -54,6 +67,9 @@ func (r *snapshot) begin(tx *sim.Tx, several bool) {
 func (r *snapshot) Fits(w int32, a *admission.Assignment) int32 {
 	if !r.several || r.gone > 0 || len(r.taken) > 0 || r.work[w].outsideTAS {
 		return r.find(sim.Assigned, w, a)
+	}
+	if r.hidesExits {
+		return r.findShared(&r.exited, sim.Assigned, w, a)
 	}
 	return r.findShared(&r.free, sim.Assigned, w, a)
 }
@@ -103,6 +119,7 @@ func (f *sharedFit) answers(a *admission.Assignment) bool {
 }
 
 func (r *snapshot) find(plane sim.Plane, w int32, a *admission.Assignment) (failed int32) {
+	r.settle()
 	j, q, mark := r.work[w].job, r.work[w].queue, r.tx.Savepoint()
 	grant(r.tx, a, j)
 	r.found[q], failed = r.placer.findAssignment(r.tx, plane, j, r.found[q])
@@ -144,17 +161,19 @@ func (r *snapshot) Share(from, to int32) {
 
 func (r *snapshot) Monotone(w int32) bool { return r.placer.monotone(r.tx.View, r.work[w].job) }
 
-func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx, r.domainsOf(w)) }
+func (r *snapshot) StillFits(w int32) bool {
+	r.settle()
+	return r.placer.stillFits(r.tx, r.domainsOf(w))
+}
 
 func (r *snapshot) HasExitingPods() bool { return r.tx.ExitingPods() > 0 }
 
 func (r *snapshot) HideExitingPods(hide bool) {
-	if hide {
-		r.gone++
-	} else {
-		r.gone--
+	r.hidesExits = hide
+	if !hide && r.exitsAreHidden {
+		r.tx.SimulateExits(false)
+		r.exitsAreHidden = false
 	}
-	r.tx.SimulateExits(hide)
 }
 
 func (r *snapshot) Leave(w int32) {
@@ -167,7 +186,20 @@ func (r *snapshot) Return(w int32) {
 	r.tx.SimulateRemoval(r.work[w].job, false)
 }
 
-func (r *snapshot) Take(w int32, a *admission.Assignment) {
+func (r *snapshot) Take(w int32, a *admission.Assignment) { r.taken = append(r.taken, takenHead{w, a}) }
+
+// settle brings the Assigned plane up to date with Take and HideExitingPods.
+func (r *snapshot) settle() {
+	if r.hidesExits && !r.exitsAreHidden {
+		r.tx.SimulateExits(true)
+		r.exitsAreHidden = true
+	}
+	for ; r.reserved < len(r.taken); r.reserved++ {
+		r.reserve(r.taken[r.reserved].workload, r.taken[r.reserved].assignment)
+	}
+}
+
+func (r *snapshot) reserve(w int32, a *admission.Assignment) {
 	list := r.domainsOf(w)
 	first, _ := r.tx.SetsOf(r.work[w].job)
 	for i := range list {
@@ -177,7 +209,6 @@ func (r *snapshot) Take(w int32, a *admission.Assignment) {
 		}
 	}
 	simulateUsage(r.tx, sim.Assigned, list, 1, true)
-	r.taken = append(r.taken, w)
 }
 
 // resources counts the resources for which a PodSet has a flavor.
@@ -191,8 +222,8 @@ func resources(s *admission.SetAssignment) (n int32) {
 }
 
 func (r *snapshot) Clear() {
-	for _, w := range r.taken {
-		simulateUsage(r.tx, sim.Assigned, r.domainsOf(w), -1, true)
+	for _, head := range r.taken[:r.reserved] {
+		simulateUsage(r.tx, sim.Assigned, r.domainsOf(head.workload), -1, true)
 	}
-	r.taken = r.taken[:0]
+	r.taken, r.reserved = r.taken[:0], 0
 }

@@ -168,7 +168,7 @@ type Scheduler struct {
 	listed        bool         // live and evicted are kept, which starts with the first search for victims
 
 	depends     conditions // of the current nomination
-	likely      uint8      // which of the saved nominations held last
+	likely      int        // which of the saved nominations held last
 	unused      []*savedNominations
 	nominations int64 // computed ones; tests bound their growth
 	candidates  int64 // that searches for victims removed, refused or counted; likewise

@@ -324,7 +324,11 @@ func (k *Scheduler) accept(e *Entry, q int32) {
 	k.reserveDomains(e)
 	if e.Mode == Preempt {
 		e.Requeue = PendingPreemption
-		k.Forget(e.Workload)
+		if e.Deferred { // it keeps its saved nominations, since it is often deferred again
+			k.Work[e.Workload].last.valid = false
+		} else {
+			k.Forget(e.Workload)
+		}
 		return
 	}
 	e.Status = Assumed

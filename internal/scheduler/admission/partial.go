@@ -11,6 +11,9 @@ func (k *Scheduler) nominate(w int32, a *Assignment) {
 	}
 	k.nominations++
 	whole := k.try(w, nil, a)
+	if a.Deferred && k.reducible(w) == 0 { // no further search overwrites its topology assignment
+		return
+	}
 	if !whole {
 		k.reduce(w, a)
 	}
@@ -59,13 +62,14 @@ func (k *Scheduler) try(w int32, counts []int32, a *Assignment) bool {
 // fitsAfterExits reports whether a workload needs no further victim, once the pods of earlier ones have exited and the evicted
 // workloads have stopped. If so, it leaves the topology assignment of that time.
 func (k *Scheduler) fitsAfterExits(w int32, a *Assignment) bool {
-	k.depends.complete = false
-	k.Room.HideExitingPods(true)
-	defer k.Room.HideExitingPods(false)
-	if k.covers(a, k.Work[w].Queue) && k.Room.Fits(w, a) < 0 {
+	if k.needsOnlyExits(w, a) {
+		k.depends.complete = k.depends.complete && k.depends.byQuota == Fit
 		return true
 	}
 
+	k.depends.complete = false
+	k.Room.HideExitingPods(true)
+	defer k.Room.HideExitingPods(false)
 	isLive := func(t Target) bool { return !k.Work[t.Workload].Evicted }
 	fits := k.findTargets(w, a) && !slices.ContainsFunc(a.Targets, isLive)
 	if fits {
@@ -74,6 +78,17 @@ func (k *Scheduler) fitsAfterExits(w int32, a *Assignment) bool {
 		k.leaveAll(a.Targets, k.Room.Return)
 	}
 	a.Targets = a.Targets[:0]
+	return fits
+}
+
+// needsOnlyExits is the case of fitsAfterExits in which a workload waits for no evicted one.
+func (k *Scheduler) needsOnlyExits(w int32, a *Assignment) bool {
+	if !k.covers(a, k.Work[w].Queue) {
+		return false
+	}
+	k.Room.HideExitingPods(true)
+	fits := k.Room.Fits(w, a) < 0
+	k.Room.HideExitingPods(false)
 	return fits
 }
 

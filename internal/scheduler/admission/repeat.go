@@ -35,8 +35,8 @@ type savedNomination struct {
 	oneItem  [1]quota.Item
 }
 
-// savedNominations holds a workload's last nomination with enough quota, and its last without.
-type savedNominations [2]savedNomination
+// savedNominations holds a workload's last nomination with enough quota, its last without, and its last that waits for exiting pods.
+type savedNominations [3]savedNomination
 
 // entryOf nominates a head. It returns a saved entry, or fills e.
 func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
@@ -50,7 +50,7 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 				}
 				return &s.entry
 			}
-			k.likely ^= 1
+			k.likely = (k.likely + 1) % len(wl.saved)
 		}
 	}
 	// Most workloads are admitted at once, so a first nomination is not saved.
@@ -88,6 +88,8 @@ func (k *Scheduler) stillHolds(w int32, s *savedNomination) bool {
 	switch {
 	case k.Room == nil || s.byQuota == NoFit:
 		return true
+	case a.Deferred:
+		return k.Room.HasExitingPods() && k.Room.Fits(w, a) == s.unplaced && k.Room.FitsEmpty(w, a) < 0 && k.needsOnlyExits(w, a)
 	case a.Mode == Preempt && k.Room.HasExitingPods(), s.byQuota == Fit && k.Room.Fits(w, a) != s.unplaced:
 		return false
 	}
@@ -111,7 +113,10 @@ func (k *Scheduler) save(wl *Workload, e *Entry) {
 		wl.saved = new(savedNominations)
 	}
 	s := &wl.saved[0]
-	if k.depends.byQuota != Fit {
+	switch {
+	case e.Deferred:
+		s = &wl.saved[2]
+	case k.depends.byQuota != Fit:
 		s = &wl.saved[1]
 	}
 	if s.checks == nil {
@@ -125,7 +130,7 @@ func (k *Scheduler) save(wl *Workload, e *Entry) {
 // discard drops a workload's saved nominations. Their entries stay intact until the next cycle.
 func (k *Scheduler) discard(wl *Workload) {
 	if s := wl.saved; s != nil {
-		s[0].complete, s[1].complete = false, false
+		s[0].complete, s[1].complete, s[2].complete = false, false, false
 		wl.saved, k.unused = nil, append(k.unused, s)
 	}
 }

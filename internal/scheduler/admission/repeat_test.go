@@ -1,6 +1,7 @@
 package admission
 
 import (
+	"math"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -8,22 +9,30 @@ import (
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// drawnTopology fits a workload according to two bits of a mask.
-type drawnTopology struct{ mask uint64 }
+// drawnTopology fits a workload according to two bits of a mask, and to one of another if exiting pods are hidden.
+type drawnTopology struct {
+	mask, afterExits uint64 // afterExits is 0 without exiting pods
+	hidesExits       bool
+}
 
-func (d *drawnTopology) Fits(w int32, _ *Assignment) int32 { return -int32(d.mask >> (w % 32) & 1) }
+func (d *drawnTopology) Fits(w int32, _ *Assignment) int32 {
+	if d.hidesExits {
+		return -int32((d.mask | d.afterExits) >> (w % 32) & 1)
+	}
+	return -int32(d.mask >> (w % 32) & 1)
+}
 func (d *drawnTopology) FitsEmpty(w int32, _ *Assignment) int32 {
 	return -int32(d.mask >> (32 + w%32) & 1)
 }
-func (d *drawnTopology) StillFits(w int32) bool  { return w%4 != 0 }
-func (d *drawnTopology) Leave(int32)             {}
-func (d *drawnTopology) Return(int32)            {}
-func (d *drawnTopology) Take(int32, *Assignment) {}
-func (d *drawnTopology) Clear()                  {}
-func (d *drawnTopology) HasExitingPods() bool    { return false }
-func (d *drawnTopology) HideExitingPods(bool)    {}
-func (d *drawnTopology) Monotone(int32) bool     { return false }
-func (d *drawnTopology) Share(_, _ int32)        {}
+func (d *drawnTopology) StillFits(w int32) bool    { return w%4 != 0 }
+func (d *drawnTopology) Leave(int32)               {}
+func (d *drawnTopology) Return(int32)              {}
+func (d *drawnTopology) Take(int32, *Assignment)   {}
+func (d *drawnTopology) Clear()                    {}
+func (d *drawnTopology) HasExitingPods() bool      { return d.afterExits != 0 }
+func (d *drawnTopology) HideExitingPods(hide bool) { d.hidesExits = hide }
+func (d *drawnTopology) Monotone(int32) bool       { return false }
+func (d *drawnTopology) Share(_, _ int32)          {}
 
 // changingCycles returns a Scheduler and a function that changes it at random and runs a cycle.
 func changingCycles(seed uint64, save bool) (*Scheduler, func() []*Entry) {
@@ -43,6 +52,7 @@ func changingCycles(seed uint64, save bool) (*Scheduler, func() []*Entry) {
 		k.disturb(r)
 		room.mask = r.Uint64()
 		room.mask |= r.Uint64()
+		room.afterExits = r.Uint64() * r.Uint64N(2)
 		var heads []int32
 		for _, w := range k.waiting() {
 			if !slices.ContainsFunc(heads, func(h int32) bool { return k.Work[h].Queue == k.Work[w].Queue }) {
@@ -58,7 +68,7 @@ func changingCycles(seed uint64, save bool) (*Scheduler, func() []*Entry) {
 
 func sameEntry(a, b *Entry) bool {
 	return a.Workload == b.Workload && a.Status == b.Status && a.Requeue == b.Requeue &&
-		a.Skipped == b.Skipped && a.Mode == b.Mode && a.Level == b.Level && slices.Equal(a.Sets, b.Sets) &&
+		a.Skipped == b.Skipped && a.Mode == b.Mode && a.Deferred == b.Deferred && a.Level == b.Level && slices.Equal(a.Sets, b.Sets) &&
 		slices.Equal(a.Usage, b.Usage) && slices.Equal(a.Targets, b.Targets) && slices.Equal(a.Reasons, b.Reasons)
 }
 
@@ -106,5 +116,33 @@ func TestReleasesDoNotRenominateOtherQueues(t *testing.T) {
 	}
 	if k.nominations > 3*borrowers {
 		t.Errorf("%d nominations for %d heads", k.nominations, borrowers)
+	}
+}
+
+// While pods exit, the heads alternate between waiting for those pods and losing the place that one of them has left.
+func TestExitingPodsDoNotRenominateHeads(t *testing.T) {
+	const count = 20
+	k := New(Rules{}, quota.New(slices.Repeat([]quota.Queue{gpus(1)}, count)), nil)
+	room := &drawnTopology{afterExits: math.MaxUint64}
+	k.Room = room
+	var heads []int32
+	for w := range int32(count) {
+		k.Put(w, &Workload{Queue: w, Rank: int64(w), Sets: []PodSet{{Count: 1, Request: quota.Amounts{1}}}})
+		heads = append(heads, w)
+	}
+	for cycle := range 50 {
+		isFull := cycle%2 == 0
+		room.mask = math.MaxUint64
+		if isFull {
+			room.mask <<= 32
+		}
+		for _, e := range k.Cycle(heads) {
+			if e.Deferred != isFull {
+				t.Fatalf("cycle %d: head %d is deferred = %v, want %v", cycle, e.Workload, e.Deferred, isFull)
+			}
+		}
+	}
+	if k.nominations > 3*count {
+		t.Errorf("%d nominations for %d heads, want at most 3 for each", k.nominations, count)
 	}
 }
