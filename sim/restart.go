@@ -66,6 +66,6 @@ func (e *Engine) startRecovery(j int32, shown int64) {
 	}
 	jb.podsReady = false
 	if r := e.cfg.PodsReady.RecoveryTimeout; r > 0 && e.policy.Readiness && e.cfg.PodsReady.Enabled {
-		e.startDeadline(j, e.cfg.Timing.clock(shown)+r)
+		e.awaitPodsReady(j, e.cfg.Timing.clock(shown), r)
 	}
 }

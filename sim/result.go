@@ -74,6 +74,8 @@ type Result struct {
 
 	Interventions int // how often the NoticeAction Suspend has separated gangs that blocked each other
 
+	LongestUnready int64 // see Engine.LongestUnready
+
 	// LongHold is the hold with the most GPU-time among those of over a day, or the zero value if there is none.
 	LongHold Hold
 	// CrossZoneGangs counts the jobs whose GPUs ever ran in several AWS Availability Zones. It is 0 without a fabric.
@@ -124,6 +126,7 @@ func (e *Engine) Finish() *Result {
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)
 	r.Interventions = e.operators.interventions()
+	r.LongestUnready = e.LongestUnready()
 	r.LongHold = e.largestHold()
 	r.Preemptions = e.preemptions
 	r.Loop = e.longestLoop()

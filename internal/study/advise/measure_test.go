@@ -4,12 +4,17 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"reflect"
+	"regexp"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // randomSite returns a busy cluster with two queues, and the policy that it runs. Jobs can be preempted, fail with their nodes, reach
@@ -160,4 +165,66 @@ func TestOnlyRunsThatMayBeShownFindOutWhyJobsWait(t *testing.T) {
 	expect("Recommend", firstReplays{onlyDelays: 4})
 	must(Find(ctx, q))
 	expect("Find after Recommend", firstReplays{withReasons: 4, onlyDelays: 2})
+}
+
+// The quota admits more than fits on the two nodes, so only topology keeps the last job in its queue until it has room.
+func TestATimeoutThatCannotActIsNotSimulated(t *testing.T) {
+	const site = "cluster: {synthetic: {hosts: 2, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 64}}]\n" + listed +
+		"  - {id: first, queue: a, gpus: 8, duration: 1h}\n  - {id: last, queue: a, submit: 20m, gpus: 16, duration: 1h}\n"
+	for name, c := range map[string]struct {
+		policy, job string
+		ceiling     time.Duration
+		want        bool
+	}{
+		"no job is unready":                      {"gang-topology", "", time.Second, true},
+		"the twin stays below the ceiling":       {"gang-topology", "", 10 * time.Hour, false},
+		"a job is unready for 40 minutes":        {"gang", "", time.Second, false},
+		"a job starts with only one of its pods": {"gang", "  - {id: part, queue: a, submit: 5h, pods: 3, minPods: 1, gpusPerPod: 8, duration: 20m}\n", time.Second, false},
+	} {
+		jobs := site
+		if c.job != "" {
+			jobs = strings.Replace(site, "submit: 20m", "submit: 2h", 1) + c.job
+		}
+		q := ask(parse(t, jobs), "", c.policy)
+		withTimeout := func(timeout string) *scenario.Scenario {
+			return must(scenario.Resolve(parse(t, jobs+"policies: ["+c.policy+"]\nwaitForPodsReady: {timeout: "+timeout+"}\n"), ""))
+		}
+
+		for _, runsWhole := range []bool{false, true} {
+			q.trials = new(trials)
+			if runsWhole {
+				must(q.measure(t.Context(), withTimeout("1h"), 1))
+			} else if c.job == "" { // a ceiling would stop the run before that job
+				must(q.measureBelow(t.Context(), withTimeout("1h"), c.ceiling))
+			}
+			if got := q.trials.repeatsLoser(withTimeout("5m"), c.ceiling); got != c.want {
+				t.Errorf("%s, after a whole run = %v: the run is left out = %v, want %v", name, runsWhole, got, c.want)
+			}
+		}
+	}
+}
+
+func TestTimeoutsAboveTheLongestUnreadyTimeGiveOneDigest(t *testing.T) {
+	const shortest = 5 * time.Minute
+	var same, other int
+	for seed := range uint64(16) {
+		fields, _ := randomSite(seed)
+		fields = regexp.MustCompile("waitForPodsReady.*\n").ReplaceAllString(fields, "") + []string{"policies: [gang]\n", "policies: [gang-topology]\n"}[seed%2]
+		run := func(timeout time.Duration) *sim.Result {
+			s := must(scenario.Resolve(parse(t, fmt.Sprintf("%swaitForPodsReady: {timeout: %s}\n", fields, timeout)), ""))
+			return must(study.Run(t.Context(), s.Config, study.Choices(s), study.Options{}))[0].Result
+		}
+		long, short := run(time.Hour), run(shortest)
+		switch unready := time.Duration(long.LongestUnready); {
+		case long.Digest == short.Digest:
+			same++
+		case unready < shortest:
+			t.Errorf("seed %d: the digests differ, although no job was unready for more than %v", seed, unready)
+		default:
+			other++
+		}
+	}
+	if same == 0 || other == 0 {
+		t.Errorf("the sites test too little: %d have one digest, and %d have two", same, other)
+	}
 }

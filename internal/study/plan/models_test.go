@@ -5,13 +5,16 @@ import (
 	"os"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/site"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -72,5 +75,42 @@ func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
 	}
 	if p := planFor("l40s"); p.Obstacle != size.NoJobs {
 		t.Errorf("obstacle = %q, want %q", p.Obstacle, size.NoJobs)
+	}
+}
+
+func TestAPlanSimulatesGuessedModelsOnlyOnAStatedNetwork(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+	for day := range 10 {
+		log += fmt.Sprintf("%d,3,24,0\n%[1]d,3,16,3\n", 24*day)
+	}
+	for uplinks, want := range map[string]bool{"": false, "2": true} {
+		var hasModels atomic.Bool
+		ctx := study.Sharing(t.Context(), func(run study.Finished) {
+			for job := range run.Result.Config.DistinctTemplates() {
+				hasModels.CompareAndSwap(false, job.Model != nil)
+			}
+		})
+
+		o := site.Options{Policy: "gang", Purpose: site.Purpose{Use: site.ForPlan, Infers: true}}
+		o.Dir, o.Stdin, o.Changes = ".", strings.NewReader(log), &quickstart.Changes{}
+		o.Changes.SetTrace([]string{"-"}, o.Dir)
+		o.Changes.SetNodes("2x2x8", o.Dir)
+		if uplinks != "" {
+			o.Changes.Set("--set", "fabric.levels.rack.oversubscription", uplinks)
+		}
+		settled, err := site.Settle(ctx, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		selectToday := func(s *scenario.Scenario) error { return record.SelectToday(s, "gang") }
+		if _, err := Find(ctx, &Question{Site: settled.Evaluator, Evaluator: settled.Purchase, LogAlone: true, Policy: selectToday}); err != nil {
+			t.Fatal(err)
+		}
+		if got := hasModels.Load(); got != want {
+			t.Errorf("uplinks %q: some run has training models = %v, want %v", uplinks, got, want)
+		}
 	}
 }

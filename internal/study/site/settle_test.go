@@ -185,7 +185,11 @@ func runsOfToday(t *testing.T, log, policy string, isOfPurchase bool) int {
 		}
 		runs = append(runs, run)
 	})
-	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: ForPlan}})
+	use := ForChoice
+	if isOfPurchase {
+		use = ForPlan
+	}
+	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: use}})
 	if isOfPurchase { // the replays that test packing have no training models either
 		settled.Evaluator = settled.Purchase
 	}

@@ -1,6 +1,8 @@
 package size
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -80,4 +82,23 @@ scale: {quotas: proportional}
 		t.Errorf("the answer is %v, want 10", result.Answer)
 	}
 	wantDetail(t, result, "The nodes are of several kinds")
+}
+
+// The jobs ask for 110 of 100 nodes on average, and their waits meet the target even today.
+func TestTheEndOfAnOverloadIsComputed(t *testing.T) {
+	var rows strings.Builder
+	for hour := range 24 * 7 {
+		fmt.Fprintf(&rows, "%d,5,%d,a\n", hour, 22*8)
+	}
+	_, f := sizeLog(t, 100, rows.String(), "", "p95<=1000h")
+	answer := f.sufficient.Nodes()
+	var between []int
+	for _, p := range f.Curve {
+		if p.Nodes() > 100 && p.Nodes() < answer && !slices.Contains(optionSizes(100), p.Nodes()) {
+			between = append(between, p.Nodes())
+		}
+	}
+	if below := pointOn(f, answer-1); answer < 105 || below == nil || !below.Overloaded || len(between) > 1 {
+		t.Errorf("the answer is %d after the sizes %s, want only the last overloaded size beside the options", answer, evaluated(f))
+	}
 }
