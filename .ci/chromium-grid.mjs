@@ -1,6 +1,7 @@
 // Checks the grid on the page of a sweep against the sweep's JSON, and against the command of a cell.
 import assert from 'node:assert/strict';
 import {execSync} from 'node:child_process';
+import {readFileSync} from 'node:fs';
 import {shows} from './shows.mjs';
 
 const mean = values => values.reduce((sum, v) => sum + v) / values.length;
@@ -113,6 +114,13 @@ async function checkContrast(page) {
   }
 }
 
+// savedGrid presses the button, and returns the file.
+async function savedGrid(page) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('#sweep .save')]);
+  assert.equal(download.suggestedFilename(), 'grid.png');
+  return readFileSync(await download.path());
+}
+
 // checkBriefGrid expects the brief's grid alone, with some texts in its cells.
 async function checkBriefGrid(page, texts) {
   assert.ok(!await page.isVisible('#sweep') && await page.isVisible('.brief-grid'));
@@ -133,7 +141,10 @@ export async function checkGrid(page, sweep, browser) {
   assert.match(await page.innerText('.panels'), /<\/td><b>slow & late/);
 
   await checkFigures(page, sweep, {figure: 'idle GPU-h', columns: start, rows: nodes, panels: policy}, cell => cell.means.mean_idle_gpu_hours);
+  const saved = await savedGrid(page);
+  assert.ok(saved.equals(await savedGrid(page)), 'one view gives two pictures');
   await checkFigures(page, sweep, {figure: 'cost a month', columns: policy, rows: start, panels: nodes}, cell => cell.metrics['gpus.capacity'] * 2 * 720);
+  assert.ok(!saved.equals(await savedGrid(page)), 'the saved grid ignores the chosen view');
   await page.locator('[data-cell]').nth(1).click(); // on one node
   assert.match(await page.innerText('.selection'), /<b>gang.*<b>slow[^]*can never finish/);
   assert.equal(await page.locator('b').count(), 0, 'a name became markup');

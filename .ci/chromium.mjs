@@ -89,7 +89,7 @@ async function checkTimeline(page) {
   assert.ok(Math.abs(await heldShare(perPod) - 7 / 8 * 50 / 90) < 0.02);
   assert.equal(await heldShare(gang), 0);
   await perPod.hover();
-  assert.match(await page.textContent('#tooltip'), /7 held, gang incomplete: <\/script><b> \(7 of 8 GPUs, waited 50m, mainly because too few GPUs are free\)/);
+  assert.match(await page.textContent('#tooltip'), /7 held, gang incomplete: <\/script><b> \(7 of 8 GPUs, waited 50m, mainly because too few GPUs are free, and job small is in its way\)/);
   await checkTooltipIsOnTop(page);
   await page.click('#zoom-in');
   assert.equal(await period(), '22m30s to 1h7m30s');
@@ -172,7 +172,7 @@ const smallestText = page => page.evaluate(() => Math.min(...[...document.queryS
 async function checkOpening(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
   const chart = await page.locator('.opening svg').first().boundingBox();
-  const table = await page.locator('.opening table').boundingBox();
+  const table = await page.locator('.opening table').first().boundingBox();
   assert.ok(chart.y < 450, `the chart of ${name} begins at ${chart.y}`);
   assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
   const titles = await page.locator('.opening svg:visible > title').allTextContents();
@@ -298,15 +298,50 @@ async function checkLongestWait(page) {
   assert.notEqual(await page.textContent('#period'), before, 'a click does not zoom to the job');
   assert.match(await page.locator('.panel h3').first().textContent(), new RegExp(`${job} waited .*, mainly because its queue lacks quota`));
 
+  await page.locator('#waits button').nth(1).press('Enter');
+  assert.ok(await page.locator('canvas').first().evaluate(canvas => canvas === document.activeElement), 'Enter leaves the focus in the list');
+
   await page.locator('#search').fill(team);
   assert.match(await page.textContent('#matches'), /^\d{3} jobs/);
   await page.click('#reset');
 }
 
+// checkWaitsOnPhone requires each job's number on one line, and its reason within the screen.
+async function checkWaitsOnPhone(page, name) {
+  const faults = await page.locator('#waits tbody tr').evaluateAll(rows => rows.flatMap(row => {
+    const linesOf = element => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      return [...range.getClientRects()];
+    };
+    const job = row.querySelector('button'), reason = linesOf(row.lastElementChild);
+    const isInView = reason.length > 0 && reason.every(({left, right}) => left >= 0 && right <= innerWidth);
+    return linesOf(job).length === 1 && isInView ? [] : [job.textContent];
+  }));
+  assert.ok(await page.locator('#waits button').count() > 0, `${name} lists no waits`);
+  assert.deepEqual(faults, [], `${name} breaks the numbers of these jobs, or hides their reasons`);
+}
+
+// cutTables returns the beginning of each table above the details that hides a column.
+const cutTables = page => page.locator(':is(header, .plan) .scroll:visible').evaluateAll(all =>
+  all.filter(box => box.scrollWidth > box.clientWidth).map(box => box.innerText.slice(0, 60)));
+
+// checkOneOrder requires the same order of the policies in the timeline, in the list of waits and in the details.
+async function checkOneOrder(page) {
+  const unmarked = label => label.replace(/ \(.*/, '');
+  const panels = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
+  assert.deepEqual((await page.locator('#waits .policy').allTextContents()).filter(Boolean), panels);
+  const [[, ...columns]] = await rowsOf(page.locator('table:has(caption:text-matches("^outcome"))'));
+  assert.deepEqual(columns.map(unmarked), panels.map(unmarked));
+}
+
 const checks = {
   waits: checkLongestWait,
+  whatif: async page => {
+    for (const names of ['.panel h3', '#waits .policy']) assert.match(await page.locator(names).first().textContent(), /\(what-if\)/);
+  },
   eighth: async page => {
-    assert.equal((await page.innerText('body')).match(/not modelled: <b>volumes/gi).length, 1);
+    assert.equal((await page.innerText('body')).match(/(not modelled|lacks the following): <b>volumes/gi).length, 1);
     await checkNumbers(page, json('eighth'));
     await checkTimeline(page);
   },
@@ -314,6 +349,7 @@ const checks = {
   demo: checkComparedTimeline,
   sample: async (page, name) => {
     assert.equal(await page.locator('.panel h3:has-text("gang with packing")').count(), 1, 'the recommended row has no panel');
+    await checkOneOrder(page);
     await checkFocusBelowToolbar(page);
     await checkComparedTimeline(page, name);
   },
@@ -324,11 +360,14 @@ const checks = {
     assert.equal((await page.innerText('header')).match(/ignores/g).length, 1);
     await checkComparedTimeline(page, name);
     await checkTooltipOnPhone(name);
+    await page.locator('#search').fill('plain');
+    assert.match(await page.locator('.panel h3').first().textContent(), /job busy-a is in its way/);
   },
   advised: page => checkAdvisedGrid(page, dir),
   review: async page => {
     assert.equal(await page.locator('h1').count(), 1);
     assert.ok(await page.locator('.story').count() >= 6);
+    assert.match(await page.locator('.story:has(h2:has-text("folder advised"))').innerText(), /meet the target|buy/i);
 
     // The first command makes the plan again. The others must run where it did, beside the page.
     const [, ...commands] = await page.locator('details pre').allTextContents();
@@ -375,6 +414,8 @@ try {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);
       assert.deepEqual(await clashesIn(page), []);
+      if (['sample', 'waits', 'whatif', 'advised', 'review', 'plan'].includes(name)) assert.deepEqual(await cutTables(page), [], `${name} at ${width}`);
+      if (['sample', 'waits', 'whatif'].includes(name)) await checkWaitsOnPhone(page, name);
       assert.ok(await smallestText(page) >= 9, `a chart of ${name} has type of ${await smallestText(page)} pixels at ${width}`);
       const cells = await page.locator('th:visible, td:visible').evaluateAll(all => all.map(cell => parseFloat(getComputedStyle(cell).fontSize)));
       assert.ok(cells.every(pixels => pixels >= 10), `a table of ${name} has type of ${Math.min(...cells)} pixels at ${width}`);

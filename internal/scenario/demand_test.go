@@ -44,7 +44,7 @@ func TestDemandAndWarmStart(t *testing.T) {
 		{twoTenants + "scale: {demand: 2, tenantDemand: {y: 0}}", "a@0s+1h a~2@2h+1h", "1.00 times"},
 		{"workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}\nscale: {demand: 2}", "a@0s+1h a~2@0s+1h", "submitted at once"},
 		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1h, gpus: 1, duration: 210m}]}",
-			"a-0~-1@0s+1h30m a-1~-1@0s+2h30m a-1~-2@0s+30m a-0@0s+3h30m a-1@1h+3h30m", "repeated every 2h"},
+			"a-0~-1@0s+1h30m a-1~-1@0s+2h30m a-1~-2@0s+30m a-0@0s+3h30m a-1@1h+3h30m", "submitted every 2h"},
 		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 1s, gpus: 1, duration: 1h}]}", "a-0@0s+1h a-1@1s+1h", "one batch"},
 		{"workload: {start: warm, jobs: [{id: a, count: 2, submitEvery: 2h, gpus: 1, duration: 30d}]}", "a-0@0s+30d a-1@2h+30d", "too short"},
 	} {

@@ -99,3 +99,35 @@ func TestABriefKeepsTheDoubtOnPackingUnlessItsHeadlineHasThatPremise(t *testing.
 		}
 	}
 }
+
+func TestAGridThatStandsAloneKeepsOnlyTheDefinitionsOfItsLabels(t *testing.T) {
+	for _, standsAlone := range []bool{true, false} {
+		a := &Answer{Brief: &Brief{
+			Grid:   &Grid{StandsAlone: standsAlone},
+			Table:  BriefTable{Headings: []string{""}, Columns: []Column{{ID: IdleColumn}}, Rows: []Row{{Labels: []string{"a"}, Cells: []string{"1"}}}},
+			Legend: []Sentence{Definition("", "packing", "a label"), Definition(IdleColumn, "idle", "a column")},
+		}}
+		rows, terms := 1, 2
+		if standsAlone {
+			rows, terms = 0, 1
+		}
+		if s := a.shortened().Screen(briefText); len(s.Table.Rows) != rows || len(s.Legend) != terms {
+			t.Errorf("stands alone %t: the brief has %d rows and the legend %q, want %d and %d entries", standsAlone, len(s.Table.Rows), s.Legend, rows, terms)
+		}
+		if got := a.Screen(Text).Table.Rows; len(got) != 1 {
+			t.Errorf("stands alone %t: the long formats have %d rows, want 1", standsAlone, len(got))
+		}
+	}
+}
+
+func TestOnlyBatchSchedulersLoseTheAssumptionsAboutKubernetes(t *testing.T) {
+	assumed := notice.List{notice.Assumption("random-ties", "ties"), notice.Assumption("requests", "requests")}
+	for want, policies := range map[int][][]string{1: {{"backfill"}, {"slurm", "backfill"}}, 2: {nil, {"gang"}, {"backfill", "gang"}}} {
+		for _, labels := range policies {
+			a := (&Answer{Assumptions: assumed, Findings: notice.Findings(assumed), Policies: labels}).ForItsPolicies()
+			if len(a.Assumptions) != want || len(a.Findings) != want {
+				t.Errorf("%q: %d assumptions and %d findings, want %d of each", labels, len(a.Assumptions), len(a.Findings), want)
+			}
+		}
+	}
+}

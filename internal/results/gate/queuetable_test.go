@@ -58,3 +58,19 @@ func TestSlowerRunsInALoneQueue(t *testing.T) {
 		t.Errorf("losers = %d, want the protected queue", got)
 	}
 }
+
+func TestTheTableCountsTheQueuesThatItLeavesOut(t *testing.T) {
+	steady := Queue{Name: "steady", Trend: Steady}
+	for name, c := range map[string]struct {
+		queues []Queue
+		rows   int
+	}{
+		"one of three is affected": {[]Queue{{Name: "q", Trend: Worsened}, steady, steady}, 2},
+		"all are affected":         {[]Queue{{Name: "q", Trend: Worsened}}, 1},
+		"none is affected":         {[]Queue{steady, steady}, 0},
+	} {
+		if got := tableOf("queue", c.queues, Options{}).Rows; len(got) != c.rows {
+			t.Errorf("%s: rows = %q, want %d", name, got, c.rows)
+		}
+	}
+}

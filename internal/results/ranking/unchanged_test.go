@@ -43,3 +43,15 @@ func TestOnlyALongWaitThatNoRowChangesHasALever(t *testing.T) {
 		}
 	}
 }
+
+func TestTheShareOfAnUnchangedCauseIsOfTheRecommendedRow(t *testing.T) {
+	today, other := waitingRow("today", 101, 5, quotaWait, 7e5), waitingRow("other", 100, 5, quotaWait, 9e5)
+	today.Runs[0].Setup.IsToday = true
+	f := rankRows(other, today)
+	if f.best[0].Name != "other" || Choice(f).Name != "today" {
+		t.Fatalf("the best row is %s and the choice is %s, want other and today", f.best[0].Name, Choice(f).Name)
+	}
+	if got := UnchangedCauseIn(f).Share; got != 0.875 {
+		t.Errorf("share = %g, want 0.875", got)
+	}
+}

@@ -22,7 +22,7 @@ func TestOneKindOfNoteTakesOneLineOfAScreenUnderAllPolicies(t *testing.T) {
 
 	notes := a.ownNotes()
 	lines := lists.Distinct(lists.Map(notes, notice.Note.Brief))
-	if want := []string{"a: The load is 1.1. Likewise under b."}; len(notes) != 2 || !slices.Equal(lines, want) {
+	if want := []string{"Under a, the load is 1.1. Likewise under b."}; len(notes) != 2 || !slices.Equal(lines, want) {
 		t.Errorf("%d notes have the lines %q, want 2 with %q", len(notes), lines, want)
 	}
 }
