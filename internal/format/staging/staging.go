@@ -133,10 +133,13 @@ func (f *Folder) Named(path string, err error) error { return named(f.Path, path
 func named(staged, path string, err error) error {
 	var at *fs.PathError
 	var moving *os.LinkError
+	isStaged := func(name string) bool { // filepath.Join drops the ./ of a stage in the current folder
+		return strings.HasPrefix(name, staged) || strings.HasPrefix(name, filepath.Clean(staged))
+	}
 	switch {
-	case errors.As(err, &at) && strings.HasPrefix(at.Path, staged):
+	case errors.As(err, &at) && isStaged(at.Path):
 		err = at.Err
-	case errors.As(err, &moving) && (strings.HasPrefix(moving.Old, staged) || strings.HasPrefix(moving.New, staged)):
+	case errors.As(err, &moving) && (isStaged(moving.Old) || isStaged(moving.New)):
 		err = moving.Err
 	default:
 		return err

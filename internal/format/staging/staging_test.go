@@ -239,3 +239,18 @@ func TestNewDuringPrune(t *testing.T) {
 	close(stop)
 	sweepers.Wait()
 }
+
+func TestAnErrorInTheCurrentFolderNamesTheUsersPath(t *testing.T) {
+	t.Chdir(t.TempDir())
+	stage, err := New(".", Prefix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = os.ReadFile(filepath.Join(stage.Path, "absent"))
+	if at, isOfPath := errors.AsType[*fs.PathError](stage.Named("review.md", err)); !isOfPath || at.Path != "review.md" {
+		t.Errorf("the error is %v, want one about review.md", at)
+	}
+	if err := stage.Remove(); err != nil {
+		t.Fatal(err)
+	}
+}
