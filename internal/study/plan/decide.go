@@ -169,6 +169,7 @@ func (s *steps) plan() *Plan {
 	p.Action = actionOf(p.Changes)
 	if s.asIs != nil && !p.hasOnlyOptions() {
 		s.countNodes(p)
+		p.Losers = s.losersByTable(p)
 	}
 	if p.After != nil && s.decided(p).result.TriedOtherStart {
 		p.Warnings = notice.Join(p.Warnings.Without(notice.LateWork))
