@@ -102,3 +102,16 @@ func TestTheEndOfAnOverloadIsComputed(t *testing.T) {
 		t.Errorf("the answer is %d after the sizes %s, want only the last overloaded size beside the options", answer, evaluated(f))
 	}
 }
+
+func TestALoadOfAboutOneBuysNoNode(t *testing.T) {
+	for hours, buys := range map[float64]bool{5.02: false, 5.2: true} { // loads of 1.004 and 1.04
+		var rows strings.Builder
+		for hour := range 24 * 28 {
+			fmt.Fprintf(&rows, "%d,%g,16,a\n", hour, hours)
+		}
+		_, f := sizeLog(t, 10, rows.String(), "", "p95<=1000h")
+		if today := pointOn(f, 10); !today.isOverloaded() || today.Overloaded != buys || f.sufficient.Nodes() > 10 != buys {
+			t.Errorf("a load of %.3f takes %d of 10 nodes, want a purchase = %v", today.lastingLoad(), f.sufficient.Nodes(), buys)
+		}
+	}
+}
