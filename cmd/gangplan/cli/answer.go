@@ -58,7 +58,11 @@ func nextCommand(words ...string) []string {
 // nextOnSameInput returns a command that reads the scenario of cmd, or nil if that came from standard input.
 func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []string {
 	takesLoad := command == "advise" || command == "size" || command == "plan"
+	keepsForbid := (command == "advise" || command == "plan") && !slices.Contains(more, "--require") // which replaces it
 	isInput := func(name string) bool {
+		if name == "forbid" {
+			return keepsForbid
+		}
 		if name == "quotas" && slices.Contains(more, "--quotas") {
 			return false
 		}
