@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -168,4 +169,21 @@ func withoutLackingJobs(changes []string, added answer.AddedInPeriod) []string {
 		changes[at] = "no added job"
 	}
 	return changes
+}
+
+// RecountAddedJobs corrects the words of a what-if that has got a period, in which some of its added jobs may be lacking. whole is
+// the evaluator without that period.
+func RecountAddedJobs(whole, cut *study.Evaluator) {
+	if cut.WhatIf == nil || cut.Base.Workload.Jobs == nil && cut.Base.Workload.Synthetic == nil {
+		return
+	}
+	var counts [2]int
+	for i, e := range []*study.Evaluator{whole, cut} {
+		s, _, invalid := e.Resolve(nil)
+		if invalid != nil { // the command reports that
+			return
+		}
+		counts[i] = len(lists.Filter(s.AddedJobs(), func(isAdded bool) bool { return isAdded }))
+	}
+	cut.WhatIf.Changes = withoutLackingJobs(cut.WhatIf.Changes, answer.AddedInPeriod{Jobs: counts[0], Lacking: max(0, counts[0]-counts[1])})
 }

@@ -154,10 +154,14 @@ func (h *HardPeriod) Of(e *study.Evaluator) (*study.Evaluator, error) {
 
 // Flags returns those that state the period.
 func (h *HardPeriod) Flags() string {
-	if h.To == nil {
-		return "--from " + h.From.String()
+	flags := "--from " + h.From.String()
+	if h.To != nil {
+		flags += " --to " + h.To.String()
 	}
-	return "--from " + h.From.String() + " --to " + h.To.String()
+	for move := range slices.Chunk(h.moves, 2) { // the period would otherwise lack the added jobs
+		flags += " --set '" + move[0] + "=" + move[1] + "'"
+	}
+	return flags
 }
 
 // WithoutMatch drops the stored match of a file that gets another period, since it has the waits of other jobs.

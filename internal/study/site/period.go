@@ -64,10 +64,12 @@ func (s *Site) edit(change func(*file.File) (*file.File, error)) (err error) {
 		if *e == nil {
 			continue
 		}
-		*e, err = (*e).Edited(change)
+		whole := *e
+		*e, err = whole.Edited(change)
 		if err != nil {
 			return err
 		}
+		record.RecountAddedJobs(whole, *e)
 	}
 	return nil
 }
