@@ -128,7 +128,7 @@ func TestBadFailuresAndEvents(t *testing.T) {
 		{"spares: {count: 1, per: host}", "", "expected a level above the host"},
 		{"events: [{at: 2027-03-01, do: add, node: host-0}]", "", "time 0 has no date: set startDate"},
 		{"startDate: 2027-04-01\nevents: [{at: 2027-03-01, do: add, node: host-0}]", "", "from time 0 on, which is 2027-04-01"},
-		{"events: [{at: 2027-03-01T08:00:00Z, do: add, node: host-0}]", "", "without a zone"},
+		{"startDate: 2027-03-01T08:00:00Z", "", "without a zone"},
 		{"startDate: 2027-02-30", "", "startDate: \"2027-02-30\": expected a date"},
 		{"spares: 2000000", "", "--max-nodes"},
 		{"workload: {jobs: [{id: j, gpus: 8, duration: 1h, checkpoint: {interval: optimal, cost: 1m}}]}", "", "expected failures in the scenario"},

@@ -127,3 +127,68 @@ func TestAnAxisCanCompleteTheFailuresOfSet(t *testing.T) {
 		}
 	}
 }
+
+func TestALimitOfSlurmHasAShareOfWork(t *testing.T) {
+	// Each of three accounts keeps 15 GPUs busy for ten days. Two of them use the QOS high.
+	log := "submit_hours,duration_hours,gpus,account,qos\n"
+	for at := 0; at <= 240; at += 4 {
+		log += strings.Repeat(fmt.Sprintf("%d,3.75,8,a,high\n%[1]d,3.75,8,b,high\n%[1]d,3.75,8,c,normal\n", at), 2)
+	}
+	const today = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\nworkload: {trace: {file: log.csv}}\n" +
+		"policies: [slurm]\nslurm: {accounts: [{name: a, grpTRES: {gpu: 24}}]}\n"
+	dir := t.TempDir()
+	for name, content := range map[string]string{"log.csv": log, "today.yaml": today} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	for _, c := range []struct {
+		set  string
+		want []answer.Shortfall
+	}{
+		{"slurm.accounts=[{name: a, grpTRES: {gpu: 8}}]", []answer.Shortfall{{Of: answer.OfTeam, Name: "a", UsedGPUs: 15, GPUs: 8}}},
+		{"slurm.accounts=[{name: a, grpTRES: {gpu: 16}}]", nil},
+		{"slurm.accounts=[{name: ab, grpTRES: {gpu: 24}}, {name: a, parent: ab}, {name: b, parent: ab}]",
+			[]answer.Shortfall{{Of: answer.OfAccount, Name: "ab", UsedGPUs: 30, GPUs: 24}}},
+		{"slurm.qos=[{name: normal}, {name: high, grpTRES: {gpu: 16}}]", []answer.Shortfall{{Of: answer.OfQOS, Name: "high", UsedGPUs: 30, GPUs: 16}}},
+		{"slurm.qos=[{name: normal, maxTRESPerAccount: {gpu: 8}}, {name: high}]", []answer.Shortfall{{Of: answer.OfTeam, Name: "c", UsedGPUs: 15, GPUs: 8}}},
+	} {
+		out, _ := gangplan(t, 0, "run", "-f", filepath.Join(dir, "today.yaml"), "--set", c.set, "-o", "json")
+		var result struct {
+			Answer struct{ Shortfalls []answer.Shortfall }
+		}
+		if err := json.Unmarshal([]byte(out), &result); err != nil {
+			t.Fatal(err)
+		}
+		isNear := func(got, want answer.Shortfall) bool {
+			return got.Of == want.Of && got.Name == want.Name && math.Abs(got.UsedGPUs-want.UsedGPUs)+math.Abs(got.GPUs-want.GPUs) < 0.2
+		}
+		if got := result.Answer.Shortfalls; !slices.EqualFunc(got, c.want, isNear) {
+			t.Errorf("%s: the shortfalls are %+v, want %+v", c.set, got, c.want)
+		}
+	}
+}
+
+func TestAPeriodCountsOnlyTheAddedJobsThatItHas(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for at := 0; at < 480; at += 4 {
+		log += fmt.Sprintf("%d,3,8\n", at)
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for from, want := range map[string]string{"1d": "10 added jobs", "7d": "5 of the 10 added jobs"} {
+		out, _ := gangplan(t, 0, "run", path, "--nodes", "2x8", "--policy", "backfill", "--replays", "1", "--from", from, "-o", "json",
+			"--set", "workload.jobs=[{id: new, count: 10, submit: 2d, submitEvery: 1d, gpus: 8, duration: 1h}]")
+		var result struct{ Runs []metrics.Run }
+		if err := json.Unmarshal([]byte(out), &result); err != nil {
+			t.Fatal(err)
+		}
+		if got := result.Runs[0].Setup.WhatIf; !slices.Equal(got, []string{want}) {
+			t.Errorf("from %s: the what-if is %q, want %q", from, got, want)
+		}
+	}
+}

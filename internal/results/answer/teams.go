@@ -161,7 +161,7 @@ func (t *Teams) OnPossibleLoss() string {
 	if c == nil {
 		return ""
 	}
-	return fmt.Sprintf("The job delay of team %s %s, but that may be chance.", text.OneLine(c.Team), c.DelayChange())
+	return fmt.Sprintf("The job delay of %s %s, but that may be chance.", metrics.TeamsInWords(c.Team), c.DelayChange())
 }
 
 // missedClauses name the Missed teams for the line Match. It accepts nil.
@@ -170,8 +170,8 @@ func (t *Teams) missedClauses() []string {
 		return nil
 	}
 	first := t.Missed[0]
-	clauses := []string{fmt.Sprintf("the figures of team %s are less sure, because its mean wait is %s in your log, and %s in the replay",
-		text.OneLine(first.Team), tableprint.Rounded(first.RecordedSeconds), tableprint.Rounded(first.ReplaySeconds))}
+	clauses := []string{fmt.Sprintf("the figures of %s are less sure, because its mean wait is %s in your log, and %s in the replay",
+		metrics.TeamsInWords(first.Team), tableprint.Rounded(first.RecordedSeconds), tableprint.Rounded(first.ReplaySeconds))}
 	if others := t.Missed[1:]; len(others) > 0 {
 		names := lists.Map(others, func(m MissedTeam) string { return text.OneLine(m.Team) })
 		clauses = append(clauses, "the replay also misses the mean wait of "+text.Few(names, MostTeams))
@@ -203,6 +203,8 @@ func (c TeamChange) cell(seconds *float64) string {
 
 func (c TeamChange) outcomeInWords() string {
 	switch {
+	case c.IsShort && isWholeShare(*c.WorkNotFitting):
+		return "loses all work"
 	case c.IsShort:
 		return "loses ≥" + leastPercent(*c.WorkNotFitting) + " of work"
 	case c.MoreUndoneJobs > 0:
@@ -234,7 +236,7 @@ func (t *Teams) remarks() string {
 		sentences = append(sentences, fmt.Sprintf("The stored result lacks the figures of %s.", text.Count(t.Lacking, "smaller team")))
 	}
 	if slices.ContainsFunc(t.Changes, func(c TeamChange) bool { return c.WorkNotFitting != nil && *c.WorkNotFitting > 0 }) {
-		sentences = append(sentences, "The waits of the what-if hold only if the teams submit the same jobs, although those no longer fit.")
+		sentences = append(sentences, "Some of the work no longer fits. The waits of the what-if assume that the teams still submit all of it.")
 	}
 	if slices.ContainsFunc(t.Changes, func(c TeamChange) bool { return c.MoreUndoneJobs > 0 }) {
 		sentences = append(sentences, "A team loses a job if that job never finishes, and its job delay leaves such jobs out.")

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Priority covers the jobs that have one priority in the log. Its fields are those of Queue.
@@ -51,7 +52,7 @@ func (p *Priority) loser() loser {
 }
 
 func (t *Tenant) loser() loser {
-	return loser{name: "team " + t.Name, wait: t.Wait, delay: t.Delay, fails: t.Harmed, isTenant: true}
+	return loser{name: metrics.TeamsInWords(t.Name), wait: t.Wait, delay: t.Delay, fails: t.Harmed, isTenant: true}
 }
 
 // losers returns the worst first, but a queue, priority or tenant, which has an owner, before a size class.

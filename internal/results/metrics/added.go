@@ -24,6 +24,8 @@ type AddedJob struct {
 	Submit        string  `json:"submit,omitempty"` // as RFC 3339 has it, if the log has dates
 	// IsOutside says that the log has no other jobs at that time, so that the job's wait means nothing.
 	IsOutside bool `json:"outside_log,omitempty"`
+	// IsInUTC says that the job's dates are in UTC, although the log's dates have another offset.
+	IsInUTC bool `json:"in_utc,omitempty"`
 }
 
 // addedJobsOf returns Run.Added for one replay.

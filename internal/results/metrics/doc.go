@@ -23,7 +23,8 @@
 //     ones.
 //   - Money: cost.go prices the GPU-hours, bill.go the nodes, and rented.go the rented ones.
 //   - Load: overload.go finds a queue that keeps growing, floor.go sets the recorded use against the capacity, and
-//     wholequota.go says whether no quota limits anything. room.go has the GPUs that each team uses and may use.
+//     wholequota.go says whether no quota limits anything. room.go has the GPUs that each team uses and may use,
+//     and slurmroom.go the limits of Slurm among them.
 //   - Facts about a log, which the studies fill in: log.go names it, logcheck.go sets the replay against its waits,
 //     and neverrun.go has the jobs that the replay cannot run. cause.go, recordedcause.go and causedetail.go say why
 //     its jobs waited.

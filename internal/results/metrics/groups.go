@@ -5,8 +5,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/tier"
@@ -53,8 +57,28 @@ func (g *Group) Label() string {
 		return "jobs that need " + g.Name
 	case g.Tier != "", g.Kind == ByPriority && !isPriority(g.Name):
 		return "jobs of tier " + cmp.Or(g.Tier, g.Name)
+	case g.Kind == ByTenant && g.Name != "":
+		return "jobs of " + TeamsInWords(g.Name)
 	}
 	return "jobs of " + g.Kind.Noun() + " " + cmp.Or(g.Name, "(none)")
+}
+
+// mostNamedTeams is the number of teams that TeamsInWords names.
+const mostNamedTeams = 3
+
+// TeamsInWords names some teams in a sentence, as in "team llm" or "teams llm and vision". Names such as team1 stand alone.
+func TeamsInWords(names ...string) string {
+	names = lists.Map(names, text.OneLine)
+	list := text.Few(names, mostNamedTeams)
+	lacksNoun := func(name string) bool {
+		rest, hasNoun := strings.CutPrefix(strings.ToLower(name), "team")
+		next, _ := utf8.DecodeRuneInString(rest)
+		return !hasNoun || rest == "" || unicode.IsLetter(next)
+	}
+	if !slices.ContainsFunc(names, lacksNoun) {
+		return list
+	}
+	return text.Plural(len(names), "team ", "teams ") + list
 }
 
 // Noun is the word for a kind of group in a sentence, where a tenant is a team.

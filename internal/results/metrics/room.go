@@ -16,6 +16,7 @@ import (
 type Room struct {
 	GPUs   float64     `json:"gpus"` // of the cluster, with the nodes that are down, and with rented pools at their maximum
 	Quotas []QuotaRoom `json:"quotas,omitempty"`
+	Limits []LimitRoom `json:"slurm_limits,omitempty"`
 	// Uses is nil if the jobs show no lasting demand, as those of a single batch do not.
 	Uses []TeamUse `json:"uses,omitempty"`
 }
@@ -35,6 +36,7 @@ type QuotaRoom struct {
 type TeamUse struct {
 	Team  string  `json:"team"`
 	Queue string  `json:"queue"`
+	Class string  `json:"class,omitempty"` // the account, QOS and partition of those jobs, if they have any
 	GPUs  float64 `json:"gpus"`
 	// SubmittedGPUHours is the work of those jobs, whether they run or not. It leaves out the jobs that are carried in.
 	SubmittedGPUHours float64 `json:"submitted_gpu_hours"`
@@ -50,12 +52,14 @@ func roomOf(r *sim.Result) *Room {
 	if !hasJobs(r) || r.Usage == nil {
 		return nil
 	}
-	room := &Room{GPUs: lists.Sum(lastingGPUs(r)), Uses: usesOf(r)}
+	classes := &slurmClasses{site: r.Config.Slurm, known: map[slurmJob]string{}}
+	room := &Room{GPUs: lists.Sum(lastingGPUs(r)), Uses: usesOf(r, classes)}
 	if room.Uses == nil {
 		return room
 	}
 
 	c := r.Config
+	room.Limits = classes.limits
 	for i := range c.Queues {
 		if r.Usage.Queues[i].Nominal < 0 || slices.Contains(hardware.Of(c).UnlimitedParts, int32(i)) {
 			continue
@@ -104,8 +108,8 @@ func topmostCohort(c *sim.Config, name string) string {
 	}
 }
 
-// usesOf returns Room.Uses, in the order of the teams' and the queues' names.
-func usesOf(r *sim.Result) (uses []TeamUse) {
+// usesOf returns Room.Uses, in the order of their teams, queues and classes.
+func usesOf(r *sim.Result, classes *slurmClasses) (uses []TeamUse) {
 	const hour = 3600e9
 	window, _ := windowOf(r)
 	length := window.To - window.From
@@ -114,8 +118,8 @@ func usesOf(r *sim.Result) (uses []TeamUse) {
 	}
 
 	type key struct {
-		team  string
-		queue int32
+		team, class string
+		queue       int32
 	}
 	teamOf, _ := TeamsOfJobs(r.Config)
 	positions, jobs := map[key]int{}, 0
@@ -123,11 +127,11 @@ func usesOf(r *sim.Result) (uses []TeamUse) {
 		if row.GPUs == 0 || row.Abandoned || int(row.Queue) >= len(r.Config.Queues) {
 			continue
 		}
-		k := key{teamOf(j), row.Queue}
+		k := key{teamOf(j), classes.of(r.Config.Template(j)), row.Queue}
 		at, isKnown := positions[k]
 		if !isKnown {
 			at, positions[k] = len(uses), len(uses)
-			uses = append(uses, TeamUse{Team: k.team, Queue: r.Config.Queues[row.Queue].Name})
+			uses = append(uses, TeamUse{Team: k.team, Queue: r.Config.Queues[row.Queue].Name, Class: k.class})
 		}
 
 		gpus := float64(row.GPUs) / topology.Milli
@@ -140,7 +144,9 @@ func usesOf(r *sim.Result) (uses []TeamUse) {
 	if jobs < demand.JobsForRate {
 		return nil
 	}
-	slices.SortFunc(uses, func(a, b TeamUse) int { return cmp.Or(cmp.Compare(a.Team, b.Team), cmp.Compare(a.Queue, b.Queue)) })
+	slices.SortFunc(uses, func(a, b TeamUse) int {
+		return cmp.Or(cmp.Compare(a.Team, b.Team), cmp.Compare(a.Queue, b.Queue), cmp.Compare(a.Class, b.Class))
+	})
 	return uses
 }
 

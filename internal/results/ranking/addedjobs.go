@@ -205,6 +205,9 @@ func (e *Effect) startClause(job *answer.JobStart) string {
 		return fmt.Sprintf("the job %s waits about %s, and starts about %s into the log", name, wait, tableprint.Rounded(*job.StartSeconds))
 	}
 	start, _ := time.Parse(time.RFC3339, *job.Start) // jobStart has written it
+	if job.IsInUTC {
+		return fmt.Sprintf("the job %s waits about %s, and starts on %s UTC", name, wait, start.Format(time.DateOnly))
+	}
 	return fmt.Sprintf("the job %s waits about %s, and starts on %s", name, wait, start.Format(time.DateOnly))
 }
 

@@ -33,7 +33,8 @@
 //     when their runs may stop early.
 //   - The effect of a what-if: effect.go measures it, effectwords.go words it, and effectscope.go words that of an
 //     outage. addedjobs.go has the wait of added jobs. teams.go finds the teams that gain and lose, by the rule of chance.go, and
-//     teamwords.go names them. fit.go finds the work that no longer fits, and fitwords.go words it.
+//     teamwords.go names them. fit.go finds the work that no longer fits, fitlimits.go
+//     applies Slurm's limits to it, and fitwords.go words it.
 //   - Tables: brieftable.go has that of a brief, legend.go its legend, and numbers.go the same figures for JSON and
 //     CSV, whose order is in columns.go. figures.go defines the side effects, faults.go the words that replace a
 //     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.

@@ -24,7 +24,7 @@ type fit struct {
 	shortfalls []answer.Shortfall
 	shares     map[string]float64 // of each team's work that no longer fits
 	mayFill    []busyTeam         // in the order of their names
-	givesMore  bool               // some queue has a higher quota, or may borrow more
+	givesMore  bool               // some queue has a higher quota or may borrow more, or a limit of Slurm is higher
 }
 
 // A busyTeam has used a share of its quota on average.
@@ -44,7 +44,8 @@ func fitOf(before, after *Candidate) *fit {
 		return f
 	}
 	f.mayFill = busyTeamsWithMore(was, is)
-	f.givesMore = is.GPUs > was.GPUs || slices.ContainsFunc(was.Quotas, func(q metrics.QuotaRoom) bool { return is.hasMoreThan(q) })
+	f.givesMore = is.GPUs > was.GPUs || slices.ContainsFunc(was.Quotas, func(q metrics.QuotaRoom) bool { return is.hasMoreThan(q) }) ||
+		slices.ContainsFunc(was.Limits, is.raises)
 
 	// 1. Divide the GPUs of each side among today's use. Only what the change takes away counts.
 	uses := usesToFit(was.Uses, is.Uses)
@@ -72,15 +73,24 @@ func fitOf(before, after *Candidate) *fit {
 	// cluster, the scheduler decides whose work is left, so only that queue or cluster is known to be short.
 	is.GPUs = max(is.GPUs, was.GPUs)
 	byQuota := is.divide(uses)
+	_, boundBy := is.withinLimits(uses)
 	var parts []answer.Shortfall
 	for i, u := range uses {
 		team, queue := ofTeam[u.Team], ofQueue[u.Queue]
 		f.shares[u.Team] = team.share()
-		isShared := u.Team == "" || slices.ContainsFunc(uses, func(other metrics.TeamUse) bool { return other.Queue == u.Queue && other.Team != u.Team })
+		if had[i]-byQuota[i] < leastUnfit*u.GPUs || u.GPUs == 0 {
+			continue
+		}
+
+		// What is too small is the queue, or else a limit of Slurm.
+		shared, isWithin := queue.shortfall(answer.OfQueue, u.Queue), func(other metrics.TeamUse) bool { return other.Queue == u.Queue }
+		if limit := boundBy[i]; limit != nil {
+			shared, isWithin = shortfallOfLimit(limit, uses, is.Uses, had, has), limit.Covers
+		}
+		isShared := u.Team == "" || slices.ContainsFunc(uses, func(other metrics.TeamUse) bool { return other.Team != u.Team && isWithin(other) })
 		switch {
-		case had[i]-byQuota[i] < leastUnfit*u.GPUs, u.GPUs == 0:
-		case isShared && queue.share() > 0:
-			parts = append(parts, queue.shortfall(answer.OfQueue, u.Queue))
+		case isShared && shared.Share > 0:
+			parts = append(parts, shared)
 		case !isShared && team.share() > 0:
 			parts = append(parts, team.shortfall(answer.OfTeam, u.Team))
 		}
@@ -136,7 +146,7 @@ func usesToFit(before, after []metrics.TeamUse) (uses []metrics.TeamUse) {
 
 	for _, is := range lists.GroupBy(after, func(u metrics.TeamUse) string { return u.Team }) {
 		was := lists.Filter(before, func(u metrics.TeamUse) bool { return u.Team == is[0].Team })
-		keepsQueues := slices.EqualFunc(was, is, func(a, b metrics.TeamUse) bool { return a.Queue == b.Queue })
+		keepsQueues := slices.EqualFunc(was, is, func(a, b metrics.TeamUse) bool { return a.Queue == b.Queue && a.Class == b.Class })
 		allBefore, allAfter := sum(was), sum(is)
 		for i, u := range is {
 			if keepsQueues {
@@ -162,6 +172,9 @@ func supplyOf(c *Candidate) supply {
 		standsForCluster := q.GPUs >= s.GPUs && q.Cohort == ""
 		return !standsForCluster && !c.setup().IgnoresQuotas()
 	})
+	if c.setup().IgnoresSlurmLimits() {
+		s.Limits = nil
+	}
 	return s
 }
 
@@ -170,9 +183,10 @@ func (s supply) quotaOf(queue string) *metrics.QuotaRoom {
 	return lists.Find(s.Quotas, func(q *metrics.QuotaRoom) bool { return q.Queue == queue && queue != "" })
 }
 
-// divide returns the GPUs that each use gets. Every queue gets its quota first. Those that can borrow then share the GPUs that
-// the others leave unused, in proportion to what each still lacks.
+// divide returns the GPUs that each use gets, within the limits of Slurm. Every queue gets its quota first. Those that can borrow
+// then share the GPUs that the others leave unused, in proportion to what each still lacks.
 func (s supply) divide(uses []metrics.TeamUse) []float64 {
+	uses, _ = s.withinLimits(uses)
 	type claim struct{ wanted, own, borrowed float64 }
 	claims := map[string]*claim{}
 	var all []*claim
@@ -252,9 +266,14 @@ func (s supply) hasMoreThan(was metrics.QuotaRoom) bool {
 func busyTeamsWithMore(was, is supply) (teams []busyTeam) {
 	for _, uses := range lists.GroupBy(was.Uses, func(u metrics.TeamUse) string { return u.Team }) {
 		var used, quota float64
-		for _, u := range uses {
-			if q := was.quotaOf(u.Queue); q != nil && is.hasMoreThan(*q) {
-				used, quota = used+u.GPUs, quota+q.GPUs
+		for _, inQueue := range lists.GroupBy(uses, func(u metrics.TeamUse) string { return u.Queue }) {
+			if q := was.quotaOf(inQueue[0].Queue); q != nil && is.hasMoreThan(*q) {
+				used, quota = used+gpusOf(inQueue), quota+q.GPUs
+			}
+		}
+		for _, limit := range was.Limits {
+			if own := gpusOf(lists.Filter(uses, limit.Covers)); used <= busyShare*quota && own > busyShare*limit.GPUs && is.raises(limit) {
+				used, quota = own, limit.GPUs
 			}
 		}
 		if uses[0].Team != "" && quota > 0 && used > busyShare*quota {

@@ -114,3 +114,20 @@ func TestAResultWithoutItsRoomHasNoShare(t *testing.T) {
 		t.Errorf("the shortfalls are %+v, and the first team is %+v, want no share", e.Shortfalls, e.teams.Changes[0])
 	}
 }
+
+func TestNoTeamIsJudgedOnOtherJobsThatWereNotCounted(t *testing.T) {
+	for _, c := range []struct {
+		arrivals string
+		jobs     int
+		want     bool
+	}{{"more", 0, false}, {"more", 100, true}, {"same", 0, true}} {
+		today := roomySite{gpus: 100, uses: []float64{50, 30}, setup: metrics.Setup{Arrivals: "same"}}.candidate()
+		after := roomySite{gpus: 100, uses: []float64{50, 30}, setup: metrics.Setup{Arrivals: c.arrivals}}.candidate()
+		for i := range after.Runs[0].Teams {
+			today.Runs[0].Teams[i].Jobs, after.Runs[0].Teams[i].Jobs = c.jobs, c.jobs
+		}
+		if got := compareTeams(today, after) != nil; got != c.want {
+			t.Errorf("%+v: the teams are judged = %v", c, got)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file words the work that no longer fits after a change, and the GPUs that a busy team may fill.
@@ -52,12 +53,12 @@ func MayFillSentence(today, after *Candidate) []answer.Sentence {
 		return nil
 	}
 	if team := f.mayFill[0]; len(f.mayFill) == 1 {
-		return answer.Reservation.Of(fmt.Sprintf("Team %s used %.0f%% of its quota on average and may fill the further GPUs too, "+
-			"so any shorter waits hold only for the same jobs.", text.OneLine(team.name), 100*team.share))
+		return answer.Reservation.Of(text.Sentence(fmt.Sprintf("%s used %.0f%% of its quota on average and may fill the further GPUs too, "+
+			"so any shorter waits hold only for the same jobs", metrics.TeamsInWords(team.name), 100*team.share)))
 	}
-	names := lists.Map(f.mayFill, func(t busyTeam) string { return text.OneLine(t.name) })
-	return answer.Reservation.Of(fmt.Sprintf("Teams %s used over %.0f%% of their quotas on average and may fill the further GPUs too, "+
-		"so any shorter waits hold only for the same jobs.", text.Few(names, shownNames), 100*busyShare))
+	names := lists.Map(f.mayFill, func(t busyTeam) string { return t.name })
+	return answer.Reservation.Of(text.Sentence(fmt.Sprintf("%s used over %.0f%% of their quotas on average and may fill the further GPUs too, "+
+		"so any shorter waits hold only for the same jobs", metrics.TeamsInWords(names...), 100*busyShare)))
 }
 
 // addTo gives some teams their shares of work. A team that has to do less work loses, whatever the replay says of its delay.

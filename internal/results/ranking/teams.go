@@ -37,7 +37,7 @@ func CompareTeamsOfLog(today, after []metrics.Team, log *metrics.Log) *answer.Te
 }
 
 // compareTeams returns the teams that have jobs on both sides: first those that gain, then those that lose, and among those the
-// largest change first. It returns nil unless today's cluster has several teams.
+// largest change first. It returns nil unless today's cluster has several teams that can be judged.
 func compareTeams(before, after *Candidate) *answer.Teams {
 	if len(before.Runs) == 0 || len(after.Runs) == 0 {
 		return nil
@@ -45,6 +45,13 @@ func compareTeams(before, after *Candidate) *answer.Teams {
 	was, is := teamsIn(before), teamsIn(after)
 	compared := lists.Filter(was.names, func(name string) bool { return is.has(name) })
 	if len(was.names) < 2 || compared == nil {
+		return nil
+	}
+
+	// A result that has not counted the teams' jobs also gave all replays the same copies for more demand. Those alone can seem to
+	// make a team gain or lose.
+	hasOtherJobs := before.setup().Arrivals != after.setup().Arrivals
+	if hasOtherJobs && !slices.ContainsFunc(compared, func(name string) bool { return is.means[name].Jobs > 0 }) {
 		return nil
 	}
 

@@ -71,10 +71,13 @@ func (e *Effect) tradeOfTeams() string {
 		return ""
 	}
 	fare := func(teams []answer.TeamChange, verb string) string {
-		names := text.List(lists.Map(teams, func(c answer.TeamChange) string { return text.OneLine(c.Team) }))
-		return text.Plural(len(teams), "team "+names+" "+verb+"s", "teams "+names+" "+verb)
+		return teamsInWords(teams...) + " " + text.Plural(len(teams), verb+"s", verb)
 	}
 	return fare(gaining, "gain") + ", but " + fare(losing, "lose")
+}
+
+func teamsInWords(teams ...answer.TeamChange) string {
+	return metrics.TeamsInWords(lists.Map(teams, func(c answer.TeamChange) string { return c.Team })...)
 }
 
 // figureOfTeam returns the p95 wait of a team, or its job delay if the change lies elsewhere.
@@ -92,21 +95,20 @@ func (e *Effect) figureOfTeam(c answer.TeamChange) (figure string, change answer
 
 // onTeam words the change of the team that gains or loses most.
 func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
-	name := text.OneLine(c.Team)
+	name := teamsInWords(c)
 	switch {
 	case c.MoreUndoneJobs > 0:
-		return fmt.Sprintf("Team %s loses most: %s.", name, text.CountOf(c.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish"))
+		return text.Sentence(fmt.Sprintf("%s loses most: %s.", name, text.CountOf(c.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish")))
 	case c.EndsJobsEarly:
 		ended := lists.Filter(e.teams.Changes, func(c answer.TeamChange) bool { return c.EndsJobsEarly })
-		names := text.Few(lists.Map(ended, func(c answer.TeamChange) string { return text.OneLine(c.Team) }), shownNames)
-		return fmt.Sprintf(text.Plural(len(ended), "Team %s loses, because some of its jobs end early.", "Teams %s lose, because some of their jobs end early."), names)
+		return text.Sentence(fmt.Sprintf(text.Plural(len(ended), "%s loses, because some of its jobs end early.", "%s lose, because some of their jobs end early."), teamsInWords(ended...)))
 	case c.MoreUndoneJobs < 0:
-		return fmt.Sprintf("Team %s gains most: %s.", name, text.CountOf(-c.MoreUndoneJobs, "more of its jobs finishes", "more of its jobs finish"))
+		return text.Sentence(fmt.Sprintf("%s gains most: %s.", name, text.CountOf(-c.MoreUndoneJobs, "more of its jobs finishes", "more of its jobs finish")))
 	}
 
 	figure, change := e.figureOfTeam(c)
 	if len(e.teamsWith(c.Outcome)) == 1 {
-		return fmt.Sprintf("The %s of team %s %s.", figure, name, change)
+		return fmt.Sprintf("The %s of %s %s.", figure, name, change)
 	}
-	return fmt.Sprintf("Team %s %s most: its %s %s.", name, verb, figure, change)
+	return text.Sentence(fmt.Sprintf("%s %s most: its %s %s.", name, verb, figure, change))
 }

@@ -179,34 +179,12 @@ func (m *Mapping) addClass(j *workloads.Job) {
 	if c.partitions == nil {
 		c.partitions = []int{slices.IndexFunc(site.Partitions, func(p slurmsite.Partition) bool { return p.Default })}
 	}
-	c.association = associationOf(site, j, site.Partitions[c.partitions[0]].Name)
+	c.association = site.AssociationOf(j.Account, j.User, site.Partitions[c.partitions[0]].Name)
 	c.qos = site.Associations[c.association].DefaultQOS
 	if j.QOS != "" || c.qos == slurmsite.None {
 		c.qos = slices.IndexFunc(site.QOS, func(q slurmsite.QOS) bool { return q.Name == cmp.Or(j.QOS, "normal") })
 	}
 	m.byKey[c.classKey], m.classes = c, append(m.classes, c)
-}
-
-// associationOf prefers the user's association for the partition to its general one, and that to the account.
-func associationOf(site *slurmsite.Site, j *workloads.Job, partition string) (best int) {
-	bestRank := 0
-	for i := range site.Associations {
-		a, rank := &site.Associations[i], 0
-		switch {
-		case j.Account != "" && a.Account != j.Account:
-		case a.User == "" && j.Account != "":
-			rank = 1
-		case a.User == "" || a.User != j.User:
-		case a.Partition == "":
-			rank = 2
-		case a.Partition == partition:
-			rank = 3
-		}
-		if rank > bestRank {
-			best, bestRank = i, rank
-		}
-	}
-	return best
 }
 
 // coversCluster reports whether one pool has all nodes, so that neither its label nor a flavor is needed.

@@ -69,8 +69,9 @@ type Additions struct {
 	AreOutside bool
 
 	// These are set only if there is exactly one job.
-	ID     string
-	Submit int64 // in ns from time 0; negative for an earlier date
+	ID      string
+	Submit  int64 // in ns from time 0; negative for an earlier date
+	IsInUTC bool  // its dates are, although the log's dates have another offset
 }
 
 // placeAdditions returns Workload.Added, and doubts an answer about jobs outside the log. The sources must be complete.
@@ -95,6 +96,7 @@ func (w *Workload) placeAdditions(stated *file.Workload, r *stage.Report) (added
 
 	entry := &stated.Jobs[0]
 	added.ID, added.Submit = file.Numbered(entry.ID, 0, entry.Count), entry.Submit.Since(start)
+	added.IsInUTC = w.Log.hasLocalOffsets
 	isCutOut := w.Listed.Len() == 0 || w.Listed.Template(0).Carried
 	added.AreOutside = added.AreOutside || isCutOut || isOnEarlierDay(entry.Submit, start, log.First)
 	if added.AreOutside {
@@ -106,7 +108,7 @@ func (w *Workload) placeAdditions(stated *file.Workload, r *stage.Report) (added
 	return added
 }
 
-// addsJobsOnDates reports whether a workload has a date among its submissions.
+// addsJobsOnDates reports whether a workload has a date without an offset among its submissions.
 func addsJobsOnDates(w *file.Workload) bool {
-	return slices.ContainsFunc(w.Jobs, func(j file.Job) bool { return j.Submit.IsDate() }) || w.Synthetic != nil && w.Synthetic.Submit.IsDate()
+	return slices.ContainsFunc(w.Jobs, func(j file.Job) bool { return j.Submit.IsWallClock() }) || w.Synthetic != nil && w.Synthetic.Submit.IsWallClock()
 }
