@@ -96,5 +96,10 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	if err != nil {
 		return nil, err
 	}
-	return run.Complete(&selected, compared.Stored(), nil), nil
+	outcomes := compared.Stored()
+	d := run.Complete(&selected, outcomes, nil)
+	if err := run.Test(ctx, &selected, outcomes, d, run.Tested{Choice: compared.Choice}); err != nil {
+		return nil, err
+	}
+	return d, nil
 }

@@ -76,6 +76,9 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 	for _, sentence := range assumed {
 		note := notice.Warning(notice.PolicyAssumes, "under %s, %s", label, sentence)
 		note.Policies = []string{label}
+		if strings.HasPrefix(sentence, notice.AssumesTimeLimit) {
+			note.Code = notice.DefaultTimeLimit
+		}
 		notes = append(notes, note)
 	}
 	return notes

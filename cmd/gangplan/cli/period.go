@@ -34,6 +34,16 @@ func offerOutagePeriod(cmd *cobra.Command, b *answer.Brief, more ...string) bool
 	return true
 }
 
+// offerLastWeeks lets the next command answer for the last four weeks, if the headline says that those miss the target. The present
+// answer keeps its folder.
+func offerLastWeeks(cmd *cobra.Command, a *answer.Answer) {
+	for _, test := range a.Holds().InHeadline() {
+		if test.From != "" && cmd.Flags().Lookup("from") != nil {
+			nextStep{"to answer for the last four weeks alone", againWithout(cmd, "out", "--from", test.From)}.offerIn(a.Brief)
+		}
+	}
+}
+
 // offerWholeLog lets the next command follow a headline that says to leave out --from and --to. The present answer keeps its folder.
 func offerWholeLog(cmd *cobra.Command, b *answer.Brief) {
 	if !slices.ContainsFunc(b.Sentences, func(s answer.Sentence) bool { return s.Code == notice.LaterJobsMiss }) {

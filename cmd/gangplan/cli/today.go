@@ -69,6 +69,7 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 	}
 	a.Brief.Wrote = wrote
 	next.offerIn(a.Brief)
+	offerLastWeeks(cmd, a)
 	f.start.askForInput(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }

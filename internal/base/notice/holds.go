@@ -15,5 +15,9 @@ const (
 // DefaultTimeLimit is the code of a policy's note on the time limit that it gives to jobs without one.
 const DefaultTimeLimit Code = "default-time-limit"
 
+// AssumesTimeLimit begins the sentence of that note. A policy declares its assumptions only as sentences, and this one gets its code as
+// it becomes a note.
+const AssumesTimeLimit = "gangplan assumes a requested time limit"
+
 // CopiesOverstate is the code of the note on an answer for more demand, if the users of the log fit their jobs to the free GPUs.
 const CopiesOverstate Code = "copies-overstate"

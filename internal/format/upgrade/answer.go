@@ -28,7 +28,7 @@ func Answer(data []byte) ([]byte, error) {
 	if err != nil {
 		return data, err
 	}
-	return result(data, Current, typeOpening)
+	return withHolds(result(data, Current, typeOpening))
 }
 
 func plan(root *object) {

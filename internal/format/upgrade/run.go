@@ -23,18 +23,18 @@ func Manifest(data []byte) ([]byte, error) {
 }
 
 // Summary upgrades a summary.json.
-func Summary(data []byte) ([]byte, error) { return result(data, unversioned, summary) }
+func Summary(data []byte) ([]byte, error) { return withHolds(result(data, unversioned, summary)) }
 
 // Brief upgrades a brief.json.
 func Brief(data []byte) ([]byte, error) {
-	return result(data, alpha, func(root *object) {
+	return withHolds(result(data, alpha, func(root *object) {
 		for _, run := range root.children("runs") {
 			if run.child("manifest") != nil && run.child("summary") != nil {
 				manifest(run.child("manifest"))
 				summary(run.child("summary"))
 			}
 		}
-	})
+	}))
 }
 
 // Replay upgrades a replay.json, given the assumptions in the manifest of its run. The text of its scenario has a version of its own.

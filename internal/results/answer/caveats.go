@@ -108,6 +108,9 @@ func (a *Answer) unstated() notice.List {
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}
+	if slices.Contains(b.Premises, metrics.PodsAreSpread) && len(b.Sentences) > 0 && a.Lead() == DecisionLeads && !b.EffectLeads {
+		stated = append(stated, notice.MayPack)
+	}
 	if a.hasMatch() {
 		stated = append(stated, notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
 	}

@@ -43,6 +43,31 @@ func (a *Answer) Decides() bool {
 	return b.Ruling.Kind != CannotTell && (lead == DecisionLeads || lead == OverloadLeads || a.choiceOutranksCause())
 }
 
+// AddHolds gives an opening the tests of its decision, which may be nil. Nodes that miss the target in the last weeks do not meet it now.
+func (o *Opening) AddHolds(h *metrics.Holds) {
+	o.Holds = h
+	at := slices.IndexFunc(o.stated, func(s Sentence) bool { return s.Code == targetIsMet })
+	if last := h.Test(notice.LastWeeks); last != nil && last.Outcome == metrics.Fails && at >= 0 {
+		sentences := slices.Clone(o.stated)
+		sentences[at].Text = metOverWholeLog(h.Nodes)
+		o.setHeadline(sentences)
+	}
+}
+
+// withTests returns the sentences of a headline with some more, which follow its figures and precede its premises.
+func withTests(sentences, tests []Sentence) []Sentence {
+	at := slices.IndexFunc(sentences, func(s Sentence) bool { return s.Role == Premise })
+	if at < 0 {
+		at = len(sentences)
+	}
+	for i, s := range sentences[:at] {
+		if s.Role == Figures && (i+1 == at || sentences[i+1].Role == Likelihood) {
+			return slices.Concat(sentences[:i+1], tests, sentences[i+1:])
+		}
+	}
+	return slices.Concat(sentences[:at], tests, sentences[at:])
+}
+
 // InHeadline returns the tests that the headline names. The first is the worst risk of the decision.
 func (h Holds) InHeadline() []Held {
 	grave := lists.Filter(h.Tests, func(t Held) bool {
@@ -73,7 +98,7 @@ func (h Holds) headline() []Sentence {
 	return lists.Map(h.InHeadline(), func(t Held) Sentence { return Sentence{Role: Reservation, Text: h.Sentence(t), Code: t.Code} })
 }
 
-// lines returns the texts under the label Holds. A terminal also says how to state each fact on which the headline hangs.
+// lines returns the texts under the label Holds. A terminal also says how to state the first fact on which the headline hangs.
 func (h Holds) lines(medium Medium) (lines []string) {
 	var holding []string
 	for _, t := range h.Tests {
@@ -87,8 +112,8 @@ func (h Holds) lines(medium Medium) (lines []string) {
 	if holding != nil {
 		lines = append(lines, h.onHolding(holding))
 	}
-	if medium != Page {
-		lines = append(lines, lists.Map(h.InHeadline(), func(t Held) string { return t.Remedy })...)
+	if named := h.InHeadline(); len(named) > 0 && medium != Page {
+		lines = append(lines, named[0].Remedy)
 	}
 	return lines
 }
@@ -130,6 +155,11 @@ func (a *Answer) SettleFindings() {
 	}
 	slices.SortStableFunc(kept, func(a, b notice.Note) int { return int(b.Weight - a.Weight) })
 	a.Findings = notice.Findings(kept)
+}
+
+// settledCodes returns the codes of the input's notes that the tests have made needless.
+func (h Holds) settledCodes() []notice.Code {
+	return lists.Filter([]notice.Code{notice.MayPack, notice.LateWork}, func(code notice.Code) bool { return h.tells(notice.Note{Code: code}) })
 }
 
 // listed returns the tests for the key answer.holds, which is never null.

@@ -45,6 +45,9 @@ func (h Holds) Grid() tableprint.Grid {
 	add(heading, func(t Held) string { return t.Clause })
 
 	title := metrics.Title(h.Metric)
+	if h.IsCorrected {
+		title = "likeliest " + title
+	}
 	decided, other := h.names()
 	if h.OtherSeconds != nil && !h.Decision.IsOfSize() {
 		add(title+", "+other, func(t Held) string { return h.cell(t, t.OtherSeconds) })

@@ -65,7 +65,7 @@ func (h Holds) onSize(opening string, t Held) string {
 	case t.Code == notice.LastWeeks && t.Outcome == metrics.Shifts:
 		return fmt.Sprintf("%s, the %s was %s, which still meets the target.", opening, title, wait)
 	case t.Code == notice.LastWeeks && missesBound:
-		return fmt.Sprintf("The target was met over the whole log, but in the last four weeks the %s was %s, which misses it.", title, wait)
+		return fmt.Sprintf("%s, however, the %s was %s, which misses the target.", opening, title, wait)
 	case t.Outcome == metrics.Shifts:
 		return fmt.Sprintf("%s, the %s is %s, which still meets the target.", opening, title, wait)
 	case t.Outcome == metrics.Needless && t.Nodes == nil:
@@ -85,6 +85,10 @@ func (h Holds) onSize(opening string, t Held) string {
 		return fmt.Sprintf("%s, more work arrives than the cluster can do.", opening)
 	}
 	return fmt.Sprintf("%s, the cluster may miss a target.", opening)
+}
+
+func metOverWholeLog(nodes int) string {
+	return fmt.Sprintf("Your %s met the target over the whole log.", text.Count(nodes, "node"))
 }
 
 // changeOf goes from the other side of a test to the decided one.

@@ -22,11 +22,12 @@ type markup interface {
 // Nothing is said twice.
 func writeLong(out markup, a *Answer) {
 	told, rest := &Told{}, a
+	var tested []notice.Code
 	if a.Brief != nil {
 		whole := a.lengthened()
 		s := whole.wholeScreen()
 		out.screen(s, whole.Brief)
-		told = s.Told()
+		told, tested = s.Told(), s.Holds.settledCodes()
 		if tests := s.Holds.Grid(); len(tests.Rows) > 0 {
 			out.table(Table{Grid: tests})
 			out.paragraphs(told.Paragraphs(s.Holds.remedies()))
@@ -49,8 +50,8 @@ func writeLong(out markup, a *Answer) {
 	}
 
 	out.list("notes", append(told.Paragraphs(limits), told.Notes(rest.OwnFindings()).Sentences()...))
-	out.list("assumed", told.Notes(WithRowNames(a.Assumptions)).Strings())
-	out.list("warnings", told.Notes(WithRowNames(a.Warnings)).Strings())
+	out.list("assumed", told.Notes(WithRowNames(a.Assumptions)).Without(tested...).Strings())
+	out.list("warnings", told.Notes(WithRowNames(a.Warnings)).Without(tested...).Strings())
 	if a.Brief != nil {
 		out.end(a.ending())
 	}

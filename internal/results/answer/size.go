@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -100,11 +101,17 @@ func (o SizeOutcome) Clauses() []string {
 	return lists.Filter(clauses, func(clause string) bool { return clause != "" })
 }
 
+// targetIsMet is the code of the verdict on a size with the standing Meets.
+const targetIsMet notice.Code = "target-is-met"
+
 // Sentences gives the first of the Clauses a role. The others are Figures.
 func (o SizeOutcome) Sentences(first Role) []Sentence {
 	sentences := Figures.Of(lists.Map(o.Clauses(), text.Sentence)...)
 	if len(sentences) > 0 {
 		sentences[0].Role = first
+	}
+	if o.Standing == Meets {
+		sentences[0].Code = targetIsMet
 	}
 	if hasOnlyBusyShare := o.Busy.Share != "" && o.MonthlyCost == ""; hasOnlyBusyShare && len(sentences) > 1 {
 		sentences[len(sentences)-1].Of = BusyColumn

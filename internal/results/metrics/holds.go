@@ -15,6 +15,7 @@ type Holds struct {
 	BoundSeconds float64 `json:"bound_seconds,omitempty"`
 	Nodes        int     `json:"nodes,omitempty"`
 	TodaysNodes  int     `json:"todays_nodes,omitempty"`
+	IsCorrected  bool    `json:"corrected,omitempty"` // by the recorded waits
 	Currency     string  `json:"currency,omitempty"`
 
 	// These have one entry for each side, the decided one first. Only a PolicyChosen has Names.

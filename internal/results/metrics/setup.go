@@ -81,6 +81,8 @@ type Setup struct {
 
 	// Check is in the run of a comparison that stands for today, if the log has recorded waits.
 	Check *LogCheck `json:"log_check,omitempty"`
+	// Holds is in the run of the decided side or of the first step, if the answer has been tested.
+	Holds *Holds `json:"holds,omitempty"`
 	// Baseline is in the run of which the answer to a what-if speaks.
 	Baseline *Baseline `json:"baseline,omitempty"`
 
@@ -283,4 +285,10 @@ func hasModels(c *sim.Config) bool {
 func hasOneRack(c *topology.Cluster) bool {
 	rack := c.HostLevel() - 1
 	return rack < 0 || c.LevelStart[rack+1]-c.LevelStart[rack] == 1
+}
+
+// LackMostLimits reports whether the policy plans with time limits, and has to assume the limits of most jobs. It is false for nil.
+func (e *Estimates) LackMostLimits() bool {
+	const most = 0.5
+	return e != nil && !e.Actual && e.WithoutLimit > most
 }

@@ -80,15 +80,6 @@ type Step struct {
 	// MoreNodes is in the first step, if its jobs wait long and no change cures that.
 	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`
 
-	// WithExactLimits is in the first step, if the log lacks time limits and exact ones call for another recommendation. It words
-	// that as an imperative clause.
-	WithExactLimits string `json:"with_exact_limits,omitempty"`
-
-	// OtherStart is in the first step, if a guess about the start of the log changes the answer.
-	OtherStart *OtherStart `json:"other_start,omitempty"`
-	// TriedOtherStart says that the first step of a sweep's cell has run with that start, whatever came of it.
-	TriedOtherStart bool `json:"tried_other_start,omitempty"`
-
 	GuessedUplinks *Uplinks `json:"guessed_uplinks,omitempty"` // nil if the user has stated them, or there is one rack
 	Probes         []Probe  `json:"probes,omitempty"`          // only in the first step
 }
@@ -120,29 +111,6 @@ type RealWait struct {
 	HighSeconds     float64 `json:"high_seconds"`
 
 	Waiting RecordedWaiting `json:"waiting"`
-}
-
-// OtherStart is the answer of the steps with a warm start in place of an empty one, or the reverse.
-type OtherStart struct {
-	WorkDelaySeconds float64 `json:"work_delay_seconds"` // of the first step
-	JobDelaySeconds  float64 `json:"job_delay_seconds"`  // likewise
-	// Changed has the delays with all that the table proposes. It is nil if that has not run.
-	Changed *ChangedDelays `json:"changed,omitempty"`
-
-	NeedsChange  bool `json:"needs_change"`
-	IsOverloaded bool `json:"overloaded"`
-	IsWarm       bool `json:"warm,omitempty"`
-	// AdvisesOtherwise says that it proposes another row than the table, or none.
-	AdvisesOtherwise bool `json:"advises_otherwise,omitempty"`
-	// IsHarmed says that the change which the table proposes lengthens a delay.
-	IsHarmed bool `json:"harmed"`
-}
-
-// ChangedDelays are those of the first step after some changes.
-type ChangedDelays struct {
-	Changes          []string `json:"changes"`
-	WorkDelaySeconds float64  `json:"work_delay_seconds"`
-	JobDelaySeconds  float64  `json:"job_delay_seconds"`
 }
 
 // Uplinks are those of the racks.

@@ -29,7 +29,9 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 	}
 	AddTeams(b)
 	addRecordedRow(b, f.steps != nil && f.steps.BeginsAtToday() && keepsStrictOrder(b.Check))
-	return &answer.Answer{Brief: b, Findings: findings}
+	a := &answer.Answer{Brief: b, Findings: findings}
+	a.SettleFindings()
+	return a
 }
 
 // addRecordedRow puts the log's own p95 wait under the simulated ones, if the log has been checked.

@@ -119,11 +119,7 @@ func (s *Steps) WhatIfsToReplay() []*Candidate {
 }
 
 // LacksTimeLimits reports whether the candidate's scheduler plans with time limits, and has to assume those of most jobs.
-func (c *Candidate) LacksTimeLimits() bool {
-	const most = 0.5
-	estimates := c.setup().Estimates
-	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
-}
+func (c *Candidate) LacksTimeLimits() bool { return c.setup().Estimates.LackMostLimits() }
 
 // FasterScheduler is a sentence on the best of the FasterWhatIfs, or else on one that is declined, or on whether native gangs
 // need Kueue. It may be "".

@@ -12,15 +12,9 @@ import (
 
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
-	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
+	first, proposed := s.All[0], s.Recommended
 	notes := append(s.loopNotes(), MinorVerdicts([]*Candidate{proposed}).Without(FailedByPreemption)...)
 	notes.Add(PreemptionFailureNotes(s.ownRows())...)
-	for i, n := range notes {
-		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
-		if needsGuessedJobs {
-			notes[i] = n.Weighing(notice.MayChange)
-		}
-	}
 	if s.hidesOverload() && !notes.Has(notice.Overloaded) {
 		notes.Add(notice.Doubt(notice.Overloaded, "The cluster is overloaded: many jobs were still pending when the log ended. They are left out, so real delays are longer."))
 	}
@@ -102,10 +96,7 @@ func (s *Steps) siteNotes() (notes notice.List) {
 	if facts.HasFairShare {
 		notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))
 	}
-	if facts.WithExactLimits != "" {
-		notes.Add(ExactLimitsNote(facts.WithExactLimits))
-	}
-	return append(notes, StartNotes(s.OtherStart())...)
+	return notes
 }
 
 // Blocking is a clause on a candidate with Interventions.

@@ -129,7 +129,7 @@ func (c *Candidate) step() *metrics.Step { return c.setup().Step }
 func (s *Steps) Facts() *metrics.Step { return s.All[0].step() }
 
 // OtherStart returns nil unless a guess about the start of the log changes the answer.
-func (s *Steps) OtherStart() *metrics.OtherStart { return s.Facts().OtherStart }
+func (s *Steps) OtherStart() *metrics.Held { return s.All[0].setup().Holds.DecidingStart() }
 
 // BeginsAtToday reports whether the cluster is known to run the scheduler of the first step.
 func (s *Steps) BeginsAtToday() bool { return s.Facts().Start == metrics.AtToday }

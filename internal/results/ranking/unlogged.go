@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file has the notes on a comparison that turns on something which the log does not record.
@@ -46,9 +47,8 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 // CheckpointNotes warns where some candidates differ in discarded work, which checkpoints would mostly save.
 func CheckpointNotes(candidates []*Candidate) notice.List {
 	least, most := slices.MinFunc(candidates, byAmount(lostWork)), slices.MaxFunc(candidates, byAmount(lostWork))
-	difference := most.Amount(lostWork) - least.Amount(lostWork)
 	isUnstated := most.setup().NoCheckpoints && least.setup().NoCheckpoints
-	if !isUnstated || difference <= leastLostShare*most.Amount(submittedWork) {
+	if !isUnstated || !differInLostWork(most.Amount(lostWork), least.Amount(lostWork), most.Amount(submittedWork)) {
 		return nil
 	}
 
@@ -57,8 +57,21 @@ func CheckpointNotes(candidates []*Candidate) notice.List {
 		from += " or from its last stop at the cap, which favours the cap"
 	}
 	n := notice.Doubt(notice.LostFromStart, "The log does not show checkpoints, so gangplan assumes that an interrupted job starts again from %s.", from)
-	return notice.List{n.WithRemedy(". ", "If your jobs resume, state that in workload.rules or with --set checkpoint=1h")}
+	return notice.List{n.WithRemedy(". ", "%s", CheckpointRemedy)}
 }
+
+// CheckpointRemedy states checkpoints that cost nothing, since the logged run times have the site's own checkpoints already.
+const CheckpointRemedy = "If your jobs resume, state that with --set 'workload.rules=[{set: {checkpoint: {interval: 1h}}}]'"
+
+// DifferInLostWork reports whether two runs differ so much in discarded work that checkpoints could change their order.
+func DifferInLostWork(a, b metrics.Values) bool {
+	lostA, _ := a.Get(lostWork)
+	lostB, _ := b.Get(lostWork)
+	submitted, _ := a.Get(submittedWork)
+	return differInLostWork(lostA, lostB, submitted)
+}
+
+func differInLostWork(a, b, submitted float64) bool { return math.Abs(a-b) > leastLostShare*submitted }
 
 func stopsAtCap(c *Candidate) bool {
 	stopped := c.Runs[0].Capped

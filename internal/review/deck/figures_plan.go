@@ -117,8 +117,6 @@ func planFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	switch {
 	case p.After.Range != nil:
 		after.Value = p.After.Range.String()
-	case p.After.Wait != nil && p.CheckedRange().String() != after.Value:
-		after.Note += "; " + p.CheckedRange().String() + " under other assumptions"
 	}
 	switch {
 	case p.Kind == answer.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets

@@ -43,7 +43,7 @@ func Plan(p *plan.Plan) *Page {
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Trust: trustOf(p, screen, told)}
 	screen.facts = deck.Facts{LookBack: p.LookBack, Plan: p, Currency: p.Currency, Targets: p.Targets, IsNewCluster: p.IsWhole}
-	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(assumptionsOf(p, screen.answer.Notes())).Strings()...)
+	v.Notes = append(told.Paragraphs(p.Reasons), told.Notes(assumptionsOf(p, screen.answer.Notes())).Strings()...)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
@@ -159,13 +159,6 @@ func trustOf(p *plan.Plan, screen *opening, told *answer.Told) (list []string) {
 	if p.Today.Recorded != nil {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the first replay.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
-	}
-	for _, c := range p.OtherChecks() {
-		sentence := fmt.Sprintf("With %s, the plan's %s is %s", c.Assumption, metrics.Title(p.Metric), p.WaitTextOf(c))
-		if c.Cost != nil {
-			sentence += ", for " + c.Cost.String() + " a month"
-		}
-		list = append(list, sentence+".")
 	}
 	minor := screen.answer.OwnFindings().OfWeight(notice.MayChange).Without(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
 	list = slices.Concat(list, told.Notes(minor).Sentences(), told.Paragraphs(p.Offers.Sources()))

@@ -112,3 +112,6 @@ func (f *File) Keep(notes ...notice.Note) {
 		}
 	}
 }
+
+// OriginOf returns the origin of the override that has set a field, or "" if none has.
+func (f *File) OriginOf(field decode.Path) string { return f.foreign[f.Node(field)] }

@@ -119,7 +119,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	}
 	if other != nil {
 		b.withholdsPatches = false // the topology that rested on a guess has gone with Kueue
-		b.premises, b.Changes, b.FromSteps, b.edits = nil, nil, nil, nil
+		b.Holds, b.Changes, b.FromSteps, b.edits = nil, nil, nil, nil
 		b.Warnings, b.steps, b.advised = slices.Clone(a.Warnings), slices.Clone(a.steps[:1]), a.choice.search.today.Setup
 		if err := b.addChanges(ctx, q, other.steps...); err != nil {
 			return nil, err
@@ -138,7 +138,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		return nil, a.cannotRequire(name)
 	}
 
-	b.premises = nil // their trials lack the change
+	b.Holds = nil // its tests lack the change
 	b.Changes = slices.Clone(a.Changes)
 	b.FromSteps = slices.Clone(a.FromSteps)
 	b.Warnings = slices.Clone(a.Warnings)

@@ -31,7 +31,7 @@ func (a *Answer) check(limits notice.List) notice.List {
 		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no quotas. If your queues have quotas, give --quotas.")}
 	}
 	return slices.Concat(a.changeNotes(), a.runNotes(), limits, a.SpareQuotaNotes(), a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
-		a.premises, a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
+		a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
 }
 
 // changeNotes says what the advised changes risk and cost.

@@ -53,8 +53,11 @@ func (a *Answer) noteOwnCode() {
 func (a *Answer) conclude() {
 	a.notes = a.check(a.notes)
 	a.noteOwnCode()
-	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil || a.premises.Has(notice.OtherStart))
+	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil)
 	a.Setups = lists.Map(a.steps, (*trial).inTable)
+	tested := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
+	tested.SettleFindings()
+	a.Findings = tested.Findings
 
 	switch a.Verdict {
 	case TooShort:

@@ -30,14 +30,18 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	p.WeeklyDemand, p.WeeklyByModel, p.WeeksEnd = whole.WeeklyDemand, whole.WeeklyByModel, whole.WeeksEnd
 
 	// 2. Let the demand of that plan grow as the user has stated.
-	if err := p.addSchedule(ctx, periods); err != nil {
+	onCopies, err := p.addSchedule(ctx, periods)
+	if err != nil {
 		return nil, err
 	}
 
 	periods.Word(p.Opening, p.Log, p.ruling(), whole.ruling(), q.Growth)
-	p.Findings = notice.Collect(notice.List(p.Findings), periods.Notes, nil, nil)
-	p.Hazards = append(p.Hazards, periods.Notes.Sentences()...)
-	return p, nil
+	notes := notice.Join(periods.Notes, onCopies)
+	p.Findings = notice.Collect(notice.List(p.Findings), notes, nil, nil)
+	p.Hazards = append(p.Hazards, notes.Sentences()...)
+
+	// 3. Test the decision against what gangplan has guessed.
+	return p, p.test(ctx)
 }
 
 func (q Question) findInPeriod(ctx context.Context, period *record.HardPeriod, present []size.Target) (_ *Plan, err error) {
@@ -67,15 +71,19 @@ func (p *Plan) Need() size.Need {
 	return slices.Concat(decided[:1], asIs[:1], decided[1:])
 }
 
-// addSchedule sizes the months of the growth under the decided settings.
-func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
+// addSchedule sizes the months of the growth under the decided settings. It returns the notes on the copied jobs of that growth or of a what-if.
+func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) (notice.List, error) {
 	s := p.steps
 	if p.Nodes.ToBuy == nil {
-		return nil
+		return nil, nil
 	}
 	schedule, err := s.decided(p).answer.Schedule(ctx, periods)
-	if schedule == nil {
-		return err
+	if err != nil {
+		return nil, err
+	}
+	onCopies, err := s.asIs.answer.CopyNotes(ctx, schedule, *p.Nodes.ToBuy > 0)
+	if schedule == nil || err != nil {
+		return onCopies, err
 	}
 
 	if p.MakesChanges() {
@@ -88,7 +96,7 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
 	schedule.WhatIf = p.statement.whatIf
 	schedule.Leads = p.IsWhole || !s.asksForMoreFirst(p)
 	p.Opening.AddSchedule(schedule, p.ruling())
-	return nil
+	return onCopies, nil
 }
 
 // asksForMoreFirst reports whether the opening of a plan puts another step before its purchase.

@@ -44,7 +44,6 @@ type Alternative struct {
 
 	finding string // a sentence that precedes the premise; may be ""
 	remedy  string // a sentence that follows; may be ""
-	unless  string // the clause on which the size of the search holds, if a headline should have that
 	isBound bool   // fewer nodes may do
 	burst   *Burst // of which the premise speaks; may be nil
 }
@@ -125,14 +124,6 @@ func (a *Answer) LeastUnder(ctx context.Context, premise Premise, least int) (*P
 
 func (f *PolicyResult) alternative(code notice.Code) *Alternative {
 	return lists.Find(f.Alternatives, func(a *Alternative) bool { return a.Code == code })
-}
-
-// StartPremise returns the clause on the start of the log, if a purchase rests on that.
-func (f *PolicyResult) StartPremise() []string {
-	if other := f.alternative(notice.OtherStart); other != nil && other.note(f.Today.Nodes).InHeadline() {
-		return []string{other.unless}
-	}
-	return nil
 }
 
 // AlternativeNotes has a finding for each of the Alternatives.

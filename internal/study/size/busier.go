@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/decide"
+	"github.com/gangplan/gangplan/internal/study/holds"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -100,7 +101,7 @@ func unlessInvalid(err error) error {
 // busierSets returns the pairs for record.Sets that make a busier month.
 func (q *Question) busierSets() []string {
 	base := q.evaluator.Base
-	return MoreDemand(base, 1+q.Headroom, base.Scale.SamePeaks)
+	return holds.MoreDemand(base, 1+q.Headroom, base.Scale.SamePeaks)
 }
 
 // holdsWhenBusier reports whether some nodes suffice in a busier month, with all replays. on has their choice or ladder, if any.

@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/decide"
 )
@@ -72,21 +70,6 @@ func LifetimeOf(nodes int, after func(months float64) Demand, holds func(d Deman
 	}
 	ends[0].SamePeaks = &ends[1]
 	return ends[0], nil
-}
-
-// MoreDemand returns the pairs for record.Sets that multiply the demand of a scenario by a factor.
-func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
-	times := func(stated float64) string { return strconv.FormatFloat(factor*stated, 'g', 6, 64) }
-	pairs := []string{"scale.demand", times(cmp.Or(f.Scale.Demand, 1)), "scale.samePeaks", strconv.FormatBool(samePeaks)}
-	if len(f.Scale.TenantDemand) == 0 {
-		return pairs
-	}
-
-	ofTenants := map[string]float64{} // which stand in place of scale.demand
-	for tenant, own := range f.Scale.TenantDemand {
-		ofTenants[tenant] = factor * own
-	}
-	return append(pairs, "scale.tenantDemand", file.Block(ofTenants))
 }
 
 // addLifetimes follows today's nodes and those of a purchase, if the user has stated a growth. A schedule says itself how long each

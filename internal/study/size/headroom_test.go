@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/holds"
 )
 
 // On five nodes, one wide job runs beside the small ones. On six to eight, both run at once and shut those out.
@@ -78,7 +80,7 @@ func TestTheHeadroomHoldsInABusierMonth(t *testing.T) {
 
 func TestABusierMonthHasMoreOfEachTenantsDemand(t *testing.T) {
 	f := parse(t, evenJobs+"scale: {demand: 2, tenantDemand: {a: 5}}")
-	got := strings.Join(MoreDemand(f, 1.2, false), " ")
+	got := strings.Join(holds.MoreDemand(f, 1.2, false), " ")
 	if !strings.Contains(got, "scale.demand 2.4") || !strings.Contains(got, "a: 6") {
 		t.Errorf("pairs = %q, want 2.4 for all and 6 for a", got)
 	}

@@ -10,7 +10,9 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -202,8 +204,20 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 		a.Opening.AddSchedule(schedule, own)
 	}
 	periods.Word(a.Opening, a.Log, own, whole.Opening.Ruling, q.Growth)
-	a.Findings = notice.Collect(notice.List(a.Findings), periods.Notes, nil, nil)
-	return a, nil
+	onCopies, err := a.CopyNotes(ctx, schedule, file.Or(own.NodesToBuy, 0) > 0)
+	if err != nil {
+		return nil, err
+	}
+
+	tested := &answer.Answer{Brief: a.brief(), Findings: notice.Collect(notice.List(a.Findings), notice.Join(periods.Notes, onCopies), nil, nil)}
+	if tested.Decides() {
+		progress.Stage(ctx, "checking the answer")
+		tested.Brief.Holds, err = a.Test(ctx, Setting{})
+		a.Opening.AddHolds(tested.Brief.Holds)
+	}
+	tested.SettleFindings()
+	a.Findings = tested.Findings
+	return a, err
 }
 
 // HardPeriod returns the one for which FindForAllPeriods has answered, or nil if the whole log leads.

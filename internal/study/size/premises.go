@@ -8,9 +8,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/holds"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -82,17 +82,15 @@ func (s *search) withOtherStart(f *PolicyResult) []doubt {
 	if !s.sizesOwnedNodes(f) || s.record != nil || len(s.q.Values) == 1 {
 		return nil
 	}
-	other := record.OtherStart(s.q.given, false)
-	if other == nil {
+	start := record.OtherStart(s.q.given, false)
+	if start == "" {
 		return nil
 	}
 	f.TriedOtherStart = true
 
-	start, nodes := other.Parsed().Workload.Start, f.sufficient.Nodes()
-	isWarm := start == "warm"
+	nodes, isWarm := f.sufficient.Nodes(), start == "warm"
 	d := doubt{Premise: Premise{Sets: []string{"workload.start", start}}}
-	d.Alternative = Alternative{Code: notice.OtherStart, Premise: ranking.StartPremise(isWarm), InsteadOf: nodes, unless: ranking.StartPremise(!isWarm)}
-	d.remedy = "A real wait, as in --recorded mean=31m, tells whether that is so"
+	d.Alternative = Alternative{Code: notice.OtherStart, Premise: holds.StartClause(start), InsteadOf: nodes, remedy: holds.StartRemedy}
 	if !isWarm { // it only takes jobs away
 		d.least, d.first, d.most = 1, nodes-nodes/10-1, nodes-nodes/10-1
 		return []doubt{d}
@@ -121,13 +119,7 @@ func (s *search) atPeaks(f *PolicyResult) []doubt {
 }
 
 // spreadsAddedJobs reports whether a scale adds copies of a log's jobs at other times.
-func spreadsAddedJobs(scale *file.Scale) bool {
-	most := scale.Demand
-	for _, factor := range scale.TenantDemand {
-		most = max(most, factor)
-	}
-	return most > 1 && !scale.SamePeaks
-}
+func spreadsAddedJobs(scale *file.Scale) bool { return scale.CopiesJobs() && !scale.SamePeaks }
 
 // Jobs that the user adds to the log may account for some of the nodes.
 func (s *search) withoutAddedJobs(f *PolicyResult) []doubt {

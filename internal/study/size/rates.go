@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/holds"
 )
 
 // Growth is how the user expects demand to grow each month. gangplan never derives it from a log.
@@ -231,7 +232,7 @@ func (d Demand) isTooLarge() bool {
 
 // Pairs is MoreDemand for this demand. The factor of a team stands in place of scale.demand, and so includes the stated one.
 func (d Demand) Pairs(samePeaks bool) []string {
-	pairs := MoreDemand(d.base, d.ofOthers, samePeaks)
+	pairs := holds.MoreDemand(d.base, d.ofOthers, samePeaks)
 	if len(d.byTeam) == 0 {
 		return pairs
 	}

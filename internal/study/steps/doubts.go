@@ -37,7 +37,7 @@ func (c *Comparison) SettleDoubts(ctx context.Context, opts study.Options) error
 		return nil
 	}
 
-	if err := c.addExactTimes(compared); err != nil {
+	if err := c.addExactTimes(ctx, compared); err != nil {
 		return err
 	}
 	if compared.LeavesLongWaits() && !compared.Recommended.Loop().IsLasting() { // nobody should buy nodes for a loop of evictions
@@ -98,21 +98,17 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 	return nil
 }
 
-// addExactTimes tests the choice with the best time limits that the jobs can have had. Today's scheduler gets a row with them
-// if they may explain the lead of a change or of another scheduler.
-func (c *Comparison) addExactTimes(compared *ranking.Steps) error {
-	exact, err := c.Choice.WithExactTimes()
-	if exact == nil {
+// addExactTimes gives today's scheduler a row with the best time limits that the jobs can have had, if their lack may explain the lead
+// of a change or of another scheduler.
+func (c *Comparison) addExactTimes(ctx context.Context, compared *ranking.Steps) error {
+	if !compared.NeedsChange() && len(compared.FasterWhatIfs()) == 0 {
+		return nil
+	}
+	row, err := c.Choice.TodayWithExactLimits(ctx)
+	if row == nil {
 		return err
 	}
-	if exact.Instead != nil {
-		compared.Facts().WithExactLimits = ranking.Recommend(exact.Instead)
-	}
-
-	if compared.NeedsChange() || len(compared.FasterWhatIfs()) > 0 {
-		row := exact.Today
-		row.Setup = asStep(row.Setup, c.scenario, metrics.ExactTimesRow, metrics.AtToday)
-		c.added = append(c.added, row)
-	}
+	row.Setup = asStep(row.Setup, c.scenario, metrics.ExactTimesRow, metrics.AtToday)
+	c.added = append(c.added, *row)
 	return nil
 }

@@ -110,9 +110,6 @@ func (r caveats) stepNotes() (notes notice.List) {
 		notes.Add(r.baseSteps().whole.LossNotes()...)
 		notes.Add(ranking.BlockingNotes(&r.Base.Candidate, r.Answer())...)
 	}
-	if !r.grid.Warnings.Has(notice.OtherStart) {
-		notes.Add(ranking.StartNotes(r.otherStart())...)
-	}
 	return notes
 }
 

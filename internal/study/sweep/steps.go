@@ -194,24 +194,6 @@ func (sp *Space) recommendationWords() answer.Statement {
 	return words
 }
 
-// otherStart returns the answer of the steps with another start of the log, if the guess about that start decides the delays
-// of Base.
-func (sp *Space) otherStart() *metrics.OtherStart {
-	if sp.steps == nil || sp.variesStart() {
-		return nil
-	}
-	return sp.baseSteps().OtherStart()
-}
-
-// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs.
-func (sp *Space) hasJudgedStart() bool {
-	if sp.steps == nil {
-		return sp.grid.Warnings.Has(notice.OtherStart)
-	}
-	matchesRecord := sp.grid.Today != nil && sp.grid.Today.MatchesRecord
-	return matchesRecord || sp.baseSteps().Facts().TriedOtherStart
-}
-
 func (sp *Space) variesCheckpoints() bool {
 	return sp.dimension(func(d *Dimension) bool { return d.Sets("checkpoint") }) != nil
 }
@@ -319,4 +301,23 @@ func (r briefing) onOtherSchedulers() []answer.Statement {
 		statements = append(statements, answer.Further(steps.FasterScheduler())...)
 	}
 	return statements
+}
+
+// holds returns the tests of the recommendation, or nil. If the sweep varies the start, its table has both.
+func (sp *Space) holds() *metrics.Holds {
+	if sp.grid.Recommended == nil || sp.grid.Recommended.Setup == nil || sp.variesStart() {
+		return nil
+	}
+	return sp.grid.Recommended.Setup.Holds
+}
+
+// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs.
+func (sp *Space) hasJudgedStart() bool {
+	matchesRecord := sp.steps != nil && sp.grid.Today != nil && sp.grid.Today.MatchesRecord
+	return matchesRecord || sp.holds().Test(notice.OtherStart) != nil || sp.grid.Warnings.Has(notice.OtherStart)
+}
+
+// restsOnStart reports whether the guess about the start of the log decides the delays of Base.
+func (sp *Space) restsOnStart() bool {
+	return sp.steps != nil && !sp.variesStart() && (sp.holds().DecidingStart() != nil || sp.grid.Warnings.Has(notice.OtherStart))
 }

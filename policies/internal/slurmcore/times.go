@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
@@ -42,7 +43,7 @@ func AssumedTimes(cfg *sim.Config, defaultTime string, hasOther func(*workloads.
 	if without == cfg.NumJobs() { // without a count, because another seed may draw another number
 		jobs = "every job"
 	}
-	return []string{fmt.Sprintf("gangplan assumes a requested time limit of %s (defaultTime) for %s, because your input gives none", defaultTime, jobs)}
+	return []string{fmt.Sprintf("%s of %s (defaultTime) for %s, because your input gives none", notice.AssumesTimeLimit, defaultTime, jobs)}
 }
 
 // Halve returns 2^-x for x >= 0. math.Exp2 differs between processors in its last bit.

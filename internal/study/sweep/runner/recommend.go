@@ -66,7 +66,8 @@ func (p *Plan) recommend(ctx context.Context, results *sweep.Sweep, parallel int
 	results.Recommended.Setup.Step.OfAssumed = facts.OfAssumed
 	results.RecommendedFor = choice.TodaysDigest()
 
-	notes, err := choice.PremiseNotes()
+	var notes notice.List
+	results.Recommended.Setup.Holds, err = choice.Test(ctx, p.evaluator.WhatIf == nil)
 	if facts.IsShortLog && choice.Recommendation.HasChanges() {
 		notes.Add(ranking.ShortLogNote())
 	}

@@ -79,6 +79,11 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*sweep.Swe
 		return nil, err
 	}
 	s.Warnings.Add(onPeriods...)
+	onCopies, err := p.copyNotes(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	s.Warnings.Add(onCopies...)
 
 	if err := p.runBaseline(ctx, s); err != nil {
 		return nil, err
@@ -139,7 +144,7 @@ func (p *Plan) produces(s *sweep.Sweep) bool {
 	}
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.NoRecord, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
-			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, notice.HasFairShare, notice.NoTimeLimits).Strings()
+			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, notice.HasFairShare, notice.NoTimeLimits, notice.CopiesOverstate).Strings()
 	}
 
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))

@@ -1,0 +1,134 @@
+package advise
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/holds"
+)
+
+// A testedChoice is the holds.Decision of a Choice. The rules that have made the choice judge it under each test.
+type testedChoice struct {
+	*Choice
+	subject holds.Subject
+}
+
+// Test puts a choice through the tests of package holds. isLogged says that today's setup is the cluster of the log, and no what-if. The
+// result is nil without a recommendation, and for one that only ends a loop of evictions. The error is that of a run.
+func (c *Choice) Test(ctx context.Context, isLogged bool) (*metrics.Holds, error) {
+	if c.Recommendation == nil || c.Recommendation.EndsLoop() {
+		return nil, nil
+	}
+
+	today, best := c.search.today, c.best
+	subject := holds.SubjectOf(metrics.SettingsKept, holds.Delays(), []*scenario.Scenario{today.Scenario}, []*metrics.Run{&today.replayed.run})
+	if best != today {
+		subject = holds.SubjectOf(metrics.ChangesChosen, holds.Delays(), []*scenario.Scenario{best.Scenario, today.Scenario},
+			[]*metrics.Run{&best.replayed.run, &today.replayed.run})
+	}
+	subject.Changes = best.levers
+	if isLogged {
+		subject.Logged = today.Scenario
+	}
+
+	result, err := holds.Check(ctx, &testedChoice{c, subject})
+	if err != nil {
+		return nil, err
+	}
+	result.Policies = append(result.Policies, c.Recommendation.Policy) // the label by which the user knows today's policy
+	return result, nil
+}
+
+// Subject implements holds.Decision.
+func (c *testedChoice) Subject() holds.Subject { return c.subject }
+
+// Under implements holds.Decision.
+func (c *testedChoice) Under(ctx context.Context, t holds.Test) (*metrics.Held, error) {
+	held, err := c.judge(ctx, t, 1)
+	if replays := c.checkReplays(); held != nil && replays > 1 && !c.subject.HasRoom(held) {
+		held, err = c.judge(ctx, t, replays)
+	}
+	if held == nil || c.best != c.search.today {
+		return held, err
+	}
+
+	// A change that does not pay today can pay only if jobs are later than they were, so only then is the search repeated.
+	if held.Seconds == nil || c.subject.Seconds == nil || !ranking.ClearlyLonger(*held.Seconds, *c.subject.Seconds) {
+		return held, nil
+	}
+	tested, err := t.On(c.search.today.Scenario)
+	if err != nil {
+		return nil, err
+	}
+	other, err := c.searchOn(tested, c.checkReplays())
+	if err != nil {
+		return nil, err
+	}
+	other.Question = other.forDelays()
+	other.Forbid, other.avoidsTopology = c.search.Forbid, c.search.avoidsTopology
+	best, err := other.choose()
+	if err == nil && best != other.today {
+		held.Outcome, held.Instead = metrics.Fails, best.action()
+	}
+	return held, err
+}
+
+func (c *Choice) checkReplays() int {
+	return study.ForCheck.Of(c.search.today.Scenario, c.search.replays)
+}
+
+// judge runs both sides under a test. It returns nil if the outcome of some jobs is then unknown.
+func (c *testedChoice) judge(ctx context.Context, t holds.Test, replays int) (*metrics.Held, error) {
+	s := c.search
+	today, err := s.under(ctx, s.today, t, replays)
+	if today == nil {
+		return nil, err
+	}
+	if c.best == s.today {
+		return holds.Measured(c.subject.Metric, &today.replayed.run), nil
+	}
+	changed, err := s.under(ctx, c.best, t, replays)
+	if changed == nil {
+		return nil, err
+	}
+
+	held := holds.Measured(c.subject.Metric, &changed.replayed.run, &today.replayed.run)
+	switch objection := s.objectionAgainst(changed, today); {
+	case objection != "" && objection != metrics.MayBeChance:
+		return holds.Worst(&changed.replayed.run, &today.replayed.run), nil
+	case objection != "" || !s.beats(changed, today):
+		held.Outcome = metrics.Needless
+	}
+	return held, nil
+}
+
+// under returns a copy of a setup with its replays under a test, or nil if the outcome of some jobs is unknown.
+func (s *search) under(ctx context.Context, o *option, t holds.Test, replays int) (*option, error) {
+	tested, err := t.On(o.Scenario)
+	if err != nil {
+		return nil, err
+	}
+	own := *o
+	own.replayed, err = s.forDelays().measure(ctx, tested, replays)
+	if err != nil || !own.replayed.isRankable() {
+		return nil, err
+	}
+	return &own, nil
+}
+
+// TodayWithExactLimits runs today's setup with the true run times as time limits. It returns nil unless the scheduler lacks the limits
+// of most jobs, and jobs are late. The error is that of a run.
+func (c *Choice) TodayWithExactLimits(ctx context.Context) (*metrics.Run, error) {
+	today := c.search.today
+	if !today.replayed.shown(false).LacksTimeLimits() || !ranking.FarApart(today.replayed.delays().MeanSeconds(), 0) {
+		return nil, nil
+	}
+	exact, err := c.search.measure(ctx, holds.WithExactLimits(today.Scenario), c.checkReplays())
+	if err != nil || !exact.isRankable() {
+		return nil, err
+	}
+	return new(exact.run), nil
+}
