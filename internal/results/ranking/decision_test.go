@@ -59,7 +59,6 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		holds  func(Decision) bool
 	}{
 		{"more nodes", metrics.Step{MoreNodes: more}, 20, namesNodes},
-		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, namesNoNodes},
 		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNoNodes},
 		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNodes},
 		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, assumesOnePool},
@@ -68,6 +67,12 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		if d := stepsWithFacts(c.facts, c.packed).decision(); !c.holds(d) {
 			t.Errorf("%s: decision = %+v", c.name, d)
 		}
+	}
+
+	onGuess := stepsWithFacts(metrics.Step{MoreNodes: more}, 20)
+	onGuess.All[0].setup().Holds = decidedByStart(false)
+	if d := onGuess.decision(); namesNodes(d) {
+		t.Errorf("with a guessed start: decision = %+v, want no more nodes", d)
 	}
 
 	// A burst takes the place of more nodes, but not that of a change.

@@ -173,7 +173,7 @@ func TestARiseOfEitherDelayIsATrade(t *testing.T) {
 func TestAnUncertainGainHasNoPrice(t *testing.T) {
 	for name, doubt := range map[string]func(*Steps){
 		"a poor match":      func(s *Steps) { s.Facts().MissedWaitSeconds = 1 },
-		"a guessed start":   func(s *Steps) { s.Facts().OtherStart = &metrics.OtherStart{} },
+		"a guessed start":   func(s *Steps) { s.All[0].setup().Holds = decidedByStart(false) },
 		"a guessed network": func(s *Steps) { s.Recommendation.NeedsGuessedNetwork = true },
 		"another scheduler": func(s *Steps) { s.Facts().Start = metrics.AtKubernetes },
 	} {
@@ -220,9 +220,11 @@ func TestAnOverloadLeavesTheHeadlineIfOnlyGuessedJobsCauseIt(t *testing.T) {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.Metrics[0].Number = 1000
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "window.seconds", Number: 1e6}, metrics.Value{Name: "window.offered_load", Number: 1.2})
-		today.Setup.Step.OtherStart = &metrics.OtherStart{IsOverloaded: isOverloaded}
+		today.Setup.Holds = decidedByStart(isOverloaded)
 		steps := besideKubernetes(today).steps
-		notes := steps.Notes().Only(notice.Overloaded)
+		a := &answer.Answer{Brief: steps.conclusion(), Findings: notice.Findings(steps.Notes())}
+		a.SettleFindings()
+		notes := notice.List(a.Findings).Only(notice.Overloaded)
 		if leads := steps.conclusion().Overload != nil; leads != isOverloaded || len(notes) != 1 || notes[0].InHeadline() != isOverloaded {
 			t.Errorf("with an overload under the other start (%v): %+v", isOverloaded, notes)
 		}
@@ -353,4 +355,9 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 
 func conclusionOf(f *Finding) []string {
 	return (&answer.Answer{Brief: Brief(f)}).Conclusion(nil)
+}
+
+// decidedByStart returns tests in which the other start changes the delays twofold.
+func decidedByStart(isOverloaded bool) *metrics.Holds {
+	return &metrics.Holds{Decision: metrics.SettingsKept, Tests: []metrics.Held{{Code: notice.OtherStart, Outcome: metrics.Shifts, IsOverloaded: isOverloaded}}}
 }

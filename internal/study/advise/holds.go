@@ -3,6 +3,7 @@ package advise
 import (
 	"context"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -55,8 +56,9 @@ func (c *testedChoice) Under(ctx context.Context, t holds.Test) (*metrics.Held, 
 		return held, err
 	}
 
-	// A change that does not pay today can pay only if jobs are later than they were, so only then is the search repeated.
-	if held.Seconds == nil || c.subject.Seconds == nil || !ranking.ClearlyLonger(*held.Seconds, *c.subject.Seconds) {
+	// A change that does not pay today may pay if jobs are later than they were, or if time limits let a job use the room that it makes.
+	isLater := held.Seconds != nil && c.subject.Seconds != nil && ranking.ClearlyLonger(*held.Seconds, *c.subject.Seconds)
+	if !isLater && t.Code != notice.NoTimeLimits {
 		return held, nil
 	}
 	tested, err := t.On(c.search.today.Scenario)

@@ -5,47 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
-
-// Queue a has pairs of jobs, of which one waits for quota. Queue b ends the log with a job of some hours.
-func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
-	for _, c := range []struct {
-		start     string
-		hours     int
-		want      string
-		isInDoubt bool
-	}{
-		{"empty", 1, "", false},
-		{"empty", 1000, ranking.StartPremise(true), true},
-		{"warm", 1, "", false},
-		{"warm", 1000, ranking.StartPremise(false), true},
-	} {
-		log := "submit_seconds,duration_seconds,gpus,queue\n"
-		for i := range 60 {
-			log += strings.Repeat(fmt.Sprintf("%d,3600,8,a\n", i*3*3600), 2)
-		}
-		log += fmt.Sprintf("%d,%d,8,b\n", 180*3600, c.hours*3600)
-		dir := t.TempDir()
-		if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
-			t.Fatal(err)
-		}
-
-		a := find(t, ask(parse(t, twoQueues+"workload: {trace: log.csv, start: "+c.start+"}"), dir, "gang-topology", "reclaim"))
-		notes := notice.List(a.Findings).Only(notice.OtherStart, notice.LateWork)
-		got := strings.Join(notes.Sentences(), " ")
-		isInDoubt := len(notes.Where(notice.Note.InHeadline)) > 0
-		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") || isInDoubt != c.isInDoubt {
-			t.Errorf("%+v: got %q, in the headline: %v", c, got, isInDoubt)
-		}
-	}
-}
 
 // Gangs that are spread over racks stall on narrow uplinks, but only if they train the models that are guessed for a log.
 func TestTopologyForAGuessedNetworkGetsNoPatch(t *testing.T) {

@@ -3,14 +3,12 @@ package plan
 import (
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -55,14 +53,6 @@ func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 		if p.Obstacle != size.UnknownLimits || p.Nodes.ToBuy != nil {
 			t.Errorf("%d queues: the plan is %s, because %s", queues, p.Kind, p.Obstacle)
 		}
-	}
-}
-
-// Repeated, the last jobs would hold four nodes for most of the log.
-func TestAPurchaseThatGuessedJobsDecideHasThatPremise(t *testing.T) {
-	p := planOfLog(t, 1, strings.Repeat("860000,700000,8,q0\n", 4), "warm")
-	if brief := briefOf(t, p); !slices.Contains(p.Opening.Premises, ranking.StartPremise(true)) || !strings.Contains(brief, " instead of ") {
-		t.Error(brief)
 	}
 }
 

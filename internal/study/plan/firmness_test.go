@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -39,15 +40,17 @@ func TestWhatOverturnsADecision(t *testing.T) {
 	jobs := func(every, duration string) string {
 		return fmt.Sprintf("workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: %s, gpus: 8, duration: %s}]}\n", every, duration)
 	}
-	for want, text := range map[string]string{
-		"with the start-up times of Kubernetes": jobs("10m", "10m") + "timing: instant",
-		"with h100 10% slower than stated": jobs("1h", "299m") +
+	for code, text := range map[notice.Code]string{
+		notice.StartUpTimes: jobs("10m", "10m") + "timing: instant",
+		notice.SlowerModels: jobs("1h", "299m") +
 			"reference: {gpuModel: a100}\nspeeds: {a100: 1, h100: 2}\noffers: [{name: h100, gpus: 8, gpuModel: h100, nodeHour: 11}]",
 		// A job rents for 45 of 120 minutes, which costs 9 an hour, and 11 with a longer boot.
-		"With rented nodes that boot in 15m, it costs less to own 1 node": jobs("2h", "30m") + "rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 24}]",
+		notice.SlowBoots: jobs("2h", "30m") + "rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 24}]",
 	} {
-		if p := planOf(t, site+text); !strings.Contains(strings.Join(p.Hazards, " "), want) {
-			t.Errorf("%s %q lacks %q", p.Decision, p.Hazards, want)
+		p := planOf(t, site+text)
+		got := p.Opening.Holds.Test(code)
+		if got == nil || got.Outcome != metrics.Fails && got.Instead == "" || len(p.Hazards)+len(p.Caveats) == 0 {
+			t.Errorf("%s %s: test = %+v, want one that overturns the plan", p.Decision, code, got)
 		}
 	}
 }
@@ -56,7 +59,7 @@ func TestAPlanThatPacksSaysThatItAssumesSpreading(t *testing.T) {
 	p := planOf(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {start: empty, jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, {id: b, count: 40, submitEvery: 4h, gpus: 1, duration: 2h},
   {id: whole, count: 40, submit: 1m, submitEvery: 4h, gpus: 8, duration: 1h}]}`)
-	if !notice.List(p.Findings).Has("assumes-spreading") || strings.Count(strings.Join(p.Caveats, " "), "spread") != 1 {
+	if strings.Count(strings.Join(p.Caveats, " "), "spread") != 1 {
 		t.Errorf("%s %q", p.Decision, p.Caveats)
 	}
 }

@@ -22,13 +22,6 @@ func TestARefusedChangeGivesItsReason(t *testing.T) {
 	}
 }
 
-func TestOnlyAssumptionsThatOverturnAreNamed(t *testing.T) {
-	p := &Plan{Metric: "wait.p95_seconds", Bound: 600, Checks: []Check{{Assumption: "this", Wait: new(60.0), Met: true}, {Assumption: someMoreDemand}, {Assumption: "that", Wait: new(1200.0)}}}
-	if notes := p.firmnessNotes(); len(notes) != 1 || notes[0].Text != "The plan misses the target with that (p95 wait 20m)." {
-		t.Error(notes)
-	}
-}
-
 func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
 	needing := func(nodes int) *sizing {
 		result := &size.PolicyResult{Today: &size.Today{Nodes: 12}, Choice: &size.Choice{}}

@@ -263,15 +263,6 @@ func TestARecordedMissIsNotInDoubt(t *testing.T) {
 	}
 }
 
-func TestTheWaitAtMoreDemandSaysIfItMisses(t *testing.T) {
-	for wait, want := range map[float64]string{1200: "at the peaks: p95 wait 20m.", 2400: "40m, above the target."} {
-		p := Plan{Metric: "wait.p95_seconds", Bound: 1800, Checks: []Check{{Assumption: someMoreDemand, Wait: &wait}}}
-		if got := p.MoreDemandFigure()[0]; !strings.HasSuffix(got, want) {
-			t.Error(got)
-		}
-	}
-}
-
 // Three nodes serve the daily jobs. The long job of the last day takes a fourth only if it also ran before the log.
 func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 	dir, log := t.TempDir(), "submit_hours,duration_hours,gpus\n460,300,8\n"

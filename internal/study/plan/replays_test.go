@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
@@ -66,11 +67,11 @@ func TestTheChecksHaveTheReplaysOfThePlan(t *testing.T) {
 	}
 	dir := mixedLog(t, 1, 0)
 	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
-	if c, first := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.Wait == first {
-		t.Errorf("wait = %g in %d replays, want a mean of 3 that differs from the first, %g", *c.Wait, c.Replays, first)
+	if c, first := p.Opening.Holds.Test(notice.MoreDemand), *once.Opening.Holds.Test(notice.MoreDemand).Seconds; c.Replays != 3 || *c.Seconds == first {
+		t.Errorf("wait = %g in %d replays, want a mean of 3 that differs from the first, %g", *c.Seconds, c.Replays, first)
 	}
-	if got := p.CheckedRange(); got.Expected != *p.After.Wait {
-		t.Errorf("range = %#v, want one around the mean", got)
+	if got := *p.Opening.Holds.Seconds; got != *p.After.Wait {
+		t.Errorf("wait as replayed = %g, want the plan's %g", got, *p.After.Wait)
 	}
 }
 

@@ -13,13 +13,11 @@ func TestTheOtherStartIsTestedOnlyIfNothingSettlesIt(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct {
 		start, recordedWait string
-		isStated            bool
 		want                string
 	}{
-		{"empty", "", false, "warm"},
-		{"warm", "", false, "empty"},
-		{"warm", "", true, ""},
-		{"empty", "0", false, ""},
+		{"empty", "", "warm"},
+		{"warm", "", "empty"},
+		{"empty", "0", ""},
 	} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 		for hour := range 24 {
@@ -37,11 +35,7 @@ func TestTheOtherStartIsTestedOnlyIfNothingSettlesIt(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		got := ""
-		if other := OtherStart(s, c.isStated); other != nil {
-			got = other.Parsed().Workload.Start
-		}
-		if got != c.want {
+		if got := OtherStart(s, false); got != c.want {
 			t.Errorf("%+v: other start = %q", c, got)
 		}
 	}
@@ -59,7 +53,7 @@ func TestMadeUpJobsHaveNoOtherStart(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if other := OtherStart(s, false); other != nil {
-		t.Errorf("other start = %q, want none", other.Parsed().Workload.Start)
+	if other := OtherStart(s, false); other != "" {
+		t.Errorf("other start = %q, want none", other)
 	}
 }

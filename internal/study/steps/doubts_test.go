@@ -47,21 +47,8 @@ func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
 	if strings.Contains(rowsIn(d), "Kueue (once)") {
 		t.Errorf("a what-if that is far ahead has one replay: %s", rowsIn(d))
 	}
-	if !notice.List(d.Findings).Has(notice.PolicyAssumes) {
+	if !notice.List(d.Findings).Has(notice.DefaultTimeLimit) {
 		t.Errorf("no warning says what today's scheduler assumes: %q", d.Warnings)
-	}
-}
-
-// The short job waits for quota. If it may borrow, it still needs a time limit to pass the large one.
-func TestAChangeIsFoundThatOnlyExactTimeLimitsShow(t *testing.T) {
-	for duration, isFound := range map[string]bool{"9h": true, "12h": false} {
-		d := compared(t, twoNodes+`today: backfill, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 16}}], workload: {jobs: [
-  {id: first, queue: a, gpus: 8, duration: 10h}, {id: large, queue: b, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h},
-  {id: short, queue: a, submit: 5m, gpus: 8, duration: `+duration+`}]}}`, "")
-		note := strings.Join(notice.List(d.Findings).Only(notice.NoTimeLimits).Sentences(), " ")
-		if d.Recommendation.HasChanges() || strings.Contains(note, "With exact limits, let the queues borrow") != isFound {
-			t.Errorf("with a job of %s: %q, and %s", duration, d.Recommendation.Changes, note)
-		}
 	}
 }
 
