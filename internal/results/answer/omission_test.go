@@ -94,7 +94,7 @@ func TestABriefKeepsTheDoubtOnPackingUnlessItsHeadlineHasThatPremise(t *testing.
 			Brief:    &Brief{Sentences: Decision.Of("Pack pods."), Premises: premises},
 			Findings: notice.Findings{notice.Fact{Code: notice.FactMayPack}.Note()},
 		}
-		if got, want := notice.List(a.shortened().Findings).Has(notice.MayPack), premises == nil; got != want {
+		if got, want := a.shortened().unstated().Has(notice.MayPack), premises == nil; got != want {
 			t.Errorf("with the premises %q, the brief has the doubt = %v, want %v", premises, got, want)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A Slide has the sentences of a screen in the parts among which a chart chooses, since it has no room for all.
@@ -66,9 +65,6 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	major := *a
 	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
 	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
-	if slices.Contains(a.Brief.Premises, metrics.PodsAreSpread) && Only(screen.sentences, Premise) != nil { // the title keeps that premise, which says as much
-		major.Findings = notice.Findings(notice.List(major.Findings).Without(notice.MayPack))
-	}
 	s.Caveats = major.Screen(Page).Caveats
 	if notice.List(a.Findings).Has(notice.FitsLoggedJobs) {
 		s.Scope = scopeOfSizes

@@ -144,7 +144,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 	a := p.Answer()
-	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists)
+	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists, a.Holds().Grid().Rows)
 	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
 		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
 		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
