@@ -14,12 +14,12 @@ import (
 const HoldsHeading = "Does this answer hold?"
 
 var verdictsOfSizes = map[metrics.HeldOutcome]string{
-	metrics.StillHolds: "met", metrics.Shifts: "met", metrics.Needless: "met with less", metrics.Fails: "missed", metrics.RuledOut: "your log rules this out",
+	metrics.StillHolds: "met", metrics.Shifts: "met", metrics.Needless: "met with less", metrics.Fails: "missed", metrics.RuledOut: "ruled out by your log",
 }
 
 var verdictsOfOthers = map[metrics.HeldOutcome]string{
-	metrics.StillHolds: "holds", metrics.Shifts: "holds, with other figures", metrics.Needless: "no clear difference", metrics.Fails: "does not hold",
-	metrics.RuledOut: "your log rules this out",
+	metrics.StillHolds: "holds", metrics.Shifts: "holds", metrics.Needless: "unclear", metrics.Fails: "does not hold",
+	metrics.RuledOut: "ruled out by your log",
 }
 
 // Grid returns the table of all tests. Its first row has the decision as it was replayed, and the others follow the order of Tests. It has
@@ -50,8 +50,8 @@ func (h Holds) Grid() tableprint.Grid {
 	}
 	decided, other := h.names()
 	if h.OtherSeconds != nil && !h.Decision.IsOfSize() {
-		add(title+", "+other, func(t Held) string { return h.cell(t, t.OtherSeconds) })
-		title += ", " + decided
+		add(title+",\n"+other, func(t Held) string { return h.cell(t, t.OtherSeconds) })
+		title += ",\n" + decided
 	}
 	add(title, func(t Held) string { return h.cell(t, t.Seconds) })
 	if !h.Decision.IsOfSize() {

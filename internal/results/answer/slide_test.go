@@ -74,7 +74,7 @@ func TestAPremiseOnSpreadPodsTakesThePlaceOfItsCaveat(t *testing.T) {
 	for premise, want := range map[string]int{metrics.PodsAreSpread: 0, "quotas grow": 1} {
 		b := &Brief{Sentences: Decision.Of("Pack pods."), Premises: []string{premise}}
 		s := (&Answer{Brief: b, Findings: notice.Findings{notice.Doubt(notice.MayPack, "Pods may be packed.")}}).Slide()
-		if len(s.Caveats) != want || len(s.AllCaveats) != 1 {
+		if len(s.Caveats) != want || len(s.AllCaveats) != want {
 			t.Errorf("if %s, the caveats are %q of %q, want %d", premise, s.Caveats, s.AllCaveats, want)
 		}
 	}

@@ -2,6 +2,7 @@ package holds
 
 import (
 	"context"
+	"math"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -163,16 +164,28 @@ func (p *Pair) judge(subject *Subject, outcomes []study.Outcome) *metrics.Held {
 		}
 
 	case metrics.EffectMeasured:
-		replayed := []*metrics.Run{p.Rows[0].Runs[0], p.Rows[1].Runs[0]}
-		for _, metric := range p.figures() {
-			if rise(metric, replayed)*rise(metric, runs) < 0 {
-				held = Measured(metric, runs...)
-				held.Outcome = metrics.Fails
-				return held
-			}
-		}
-		if rise(subject.Metric, runs) == 0 && !subject.keepsHalf(held) {
-			held.Outcome = metrics.Needless
+		return p.judgeEffect(held, runs)
+	}
+	return held
+}
+
+// judgeEffect returns the figure of the headline that a test changes most, or else the given one. A figure can turn around, stop moving
+// clearly, or keep under half of its move.
+func (p *Pair) judgeEffect(held *metrics.Held, runs []*metrics.Run) *metrics.Held {
+	replayed := []*metrics.Run{p.Rows[0].Runs[0], p.Rows[1].Runs[0]}
+	for _, metric := range p.figures() {
+		before, now := rise(metric, replayed), rise(metric, runs)
+		own := Measured(metric, runs...)
+		switch {
+		case before == 0 || own.Seconds == nil || own.OtherSeconds == nil:
+		case before*now < 0:
+			own.Outcome = metrics.Fails
+			return own
+		case held.Outcome != metrics.StillHolds, (*own.Seconds-*own.OtherSeconds)/before > 0.5:
+		case now == 0:
+			own.Outcome, held = metrics.Needless, own
+		case ranking.DifferTwofold(math.Abs(before), math.Abs(now)):
+			own.Outcome, held = metrics.Shifts, own
 		}
 	}
 	return held
