@@ -111,3 +111,14 @@ func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryPolicyGetsItsPackedRowsIfOneIsQuoted(t *testing.T) {
+	const onlySmallPods = "workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}]}"
+	for jobs, want := range map[string]int{fourSmallPods: 4, onlySmallPods: 0} {
+		s := storedSweep(t, fmt.Sprintf(twoRacks, jobs), "policy=per-pod,gang,gang-topology", "nodes=4,6")
+		rows := (briefing{s.Review(s.AllCells())}).brief().Table.Rows
+		if got := len(lists.Filter(rows, func(row answer.Row) bool { return row.Kind == answer.PackedRow })); got != want {
+			t.Errorf("%s: the table has %d packed rows, want %d", jobs, got, want)
+		}
+	}
+}
