@@ -198,6 +198,8 @@ func (t BriefTable) withMarkedAdvice(r Ruling) (marked BriefTable, legend []Sent
 	case legend == nil:
 	case r.IsTie:
 		legend = Plain("* about equally good.")
+	case r.Kind == Options && slices.ContainsFunc(t.Rows, func(row Row) bool { return row.Advised && row.IsToday }): // the headline offers nodes
+		legend = Plain("* the best settings on today's nodes.")
 	case r.BuyAfter == AfterRemedy:
 		legend = Plain("* recommended only if you skip the headline's first step, or if that step does not help.")
 	case r.BuyAfter == AfterChanges && len(r.Changes) == 0: // the row has the purchase without the changes

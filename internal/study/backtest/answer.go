@@ -82,7 +82,8 @@ func (r *Report) brief() *answer.Brief {
 		legend = append(legend, "The factor compares each size of job separately, as -o table shows.")
 	}
 	if r.Stated {
-		legend = []string{"The table compares the replay of all " + r.countJobs(r.Scored) + " with the waits that you stated."}
+		legend = []string{"The table compares the replay of all " + r.countJobs(r.Scored) + " with the waits that you stated.",
+			"For the factor, gangplan adds ten minutes to each wait, so that short waits count little."}
 	}
 	legend = append(legend, "The p95 wait is the time within which 95% of the jobs started.")
 	b.Legend = answer.Plain(legend...)
