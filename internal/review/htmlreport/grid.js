@@ -1,6 +1,6 @@
 
 const PLACES = ['columns', 'rows', 'panels'];
-const MOST_UNSCROLLED_CELLS = 100, MOST_UNSCROLLED_COLUMNS = 4;
+const MOST_UNSCROLLED_CELLS = 100, MOST_UNSCROLLED_COLUMNS = 4, MOST_FIGURES_ON_A_LINE = 7;
 const ARROWS = {ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0]};
 
 // A SweepGrid arranges the cells of a sweep as its reader chooses. All words, numbers and shades are those of gridData in grid.go.
@@ -264,7 +264,7 @@ class SweepGrid {
     const isSelected = row => row.key === cell?.key;
     const rows = !cell || shortRows.some(isSelected) ? shortRows : [...shortRows, cell];
     table.replaceChildren();
-    table.style.setProperty('--figures', headings.length);
+    table.style.setProperty('--figures', Math.ceil(headings.length / Math.ceil(headings.length / MOST_FIGURES_ON_A_LINE)));
 
     const head = add(add(table, 'thead'), 'tr');
     rows[0].labels.forEach(() => add(head, 'th'));

@@ -21,6 +21,7 @@ import (
 	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 var (
@@ -204,14 +205,32 @@ func cells(t answer.Table, row int) []cell {
 	return out
 }
 
-// stackedFigures returns the number of a table's figures if a phone shows them on a line below the labels of each row, and otherwise 0.
-// A few figures fit beside their labels, and too many would not fit even below them.
+// stackedFigures returns how many figures a phone shows on each line below the labels of a row. It is 0 if they stay beside the labels,
+// because they are few, or because a table of the details has a column for each of many runs and must scroll.
 func stackedFigures(t answer.Table) int {
-	const fewest, most = 4, 8
-	if figures := len(t.Header) - t.Words; fewest <= figures && figures <= most {
-		return figures
+	const fewest, lineWidth = 4, 49 // in characters of a wide font, at 390 pixels
+	figures := len(t.Header) - t.Words
+	if figures < fewest {
+		return 0
 	}
-	return 0
+
+	// A column is as wide as its longest word, since a phone wraps the others.
+	width := 0
+	for at := t.Words; at < len(t.Header); at++ {
+		words := strings.Fields(strings.ReplaceAll(t.Header[at], "-", "- "))
+		for _, row := range t.Rows {
+			if at < len(row) {
+				words = append(words, strings.Fields(row[at])...)
+			}
+		}
+		width += 1 + slices.Max(append(lists.Map(words, tableprint.CellWidth), 0))
+	}
+
+	lines := (width + lineWidth - 1) / lineWidth
+	if lines > 1 && t.Topic != "" {
+		return 0
+	}
+	return (figures + lines - 1) / lines
 }
 
 func isAdvised(t answer.Table, row int) bool { return slices.Contains(t.Recommended, row) }
