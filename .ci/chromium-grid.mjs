@@ -132,8 +132,9 @@ async function checkBriefGrid(page, texts) {
 // checkGrid takes the page of internal/review/htmlreport/testdata/grid.yaml.
 export async function checkGrid(page, sweep, browser) {
   const [policy, nodes, start] = sweep.axes.map(axis => axis.name);
-  const grid = await page.locator('.panels').boundingBox(), chart = await page.locator('.opening svg:visible').first().boundingBox();
-  assert.ok(grid.y < 450 && grid.y < chart.y, `the grid begins at ${grid.y}`);
+  const grid = await page.locator('.panels').boundingBox();
+  assert.ok(grid.y < 450, `the grid begins at ${grid.y}`);
+  assert.equal(await page.locator('.opening .answer figure').count(), 0, 'a chart repeats the grid');
   assert.ok(!await page.isVisible('.brief-grid'));
   const opening = await page.locator('[data-cell]').allTextContents();
   assert.equal(opening.length, sweep.cells.length);
