@@ -32,7 +32,7 @@ const labels = {'kube-scheduler': 'per-pod', 'Kueue': 'gang', 'Kueue with topolo
 async function checkNumbers(page, {runs, tenants, answer}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
   // A page leaves out the remedies, which name flags.
-  const headline = await page.locator('h1, .outcome').allTextContents();
+  const headline = await page.locator('h1:not(.decision), .outcome').allTextContents();
   assert.equal(headline[0], answer.headline[0]);
   headline.forEach(sentence => assert.ok(answer.headline.includes(sentence), sentence));
   const [headings, ...rows] = await rowsOf(page.locator('.opening table'));
@@ -168,12 +168,13 @@ const smallestText = page => page.evaluate(() => Math.min(...[...document.queryS
   return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
 })));
 
-// checkOpening requires the headline and its chart on the first screen, with the table below, and then unfolds the rest.
+// checkOpening requires the first slide on the first screen, with the headline's chart and then its table below, and then unfolds the rest.
 async function checkOpening(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
   const chart = await page.locator('.opening svg').first().boundingBox();
   const table = await page.locator('.opening table').first().boundingBox();
-  assert.ok(chart.y < 450, `the chart of ${name} begins at ${chart.y}`);
+  const first = await page.locator('.opening :is(.summary, svg)').first().boundingBox();
+  assert.ok(first.y < 450, `the first chart of ${name} begins at ${first.y}`);
   assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
   const titles = await page.locator('.opening svg:visible > title').allTextContents();
   if (['eighth', 'policies'].includes(name)) assert.ok(titles.includes('Demand against capacity'), `${name} has ${titles}`);
@@ -217,7 +218,7 @@ async function checkDownload(page, name) {
   const chart = await browser.newPage({offline: true});
   await chart.goto(pathToFileURL(path).href);
   const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
-  const [decision, gain, ...further] = await page.locator('h1, .outcome').allTextContents();
+  const [decision, gain, ...further] = await page.locator('h1:not(.decision), .outcome').allTextContents();
   assert.ok(title.startsWith([decision, gain].join(' ').trim()), title); // a caveat may take the place of the further figures
   for (const premise of further.filter(sentence => sentence.startsWith('This assumes that'))) assert.ok(title.includes(premise), title);
   assert.doesNotMatch(text, /--\w/);
@@ -387,10 +388,10 @@ const checks = {
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
-    const {decision, today, cost} = json('plan'), figures = await page.locator('.figures dt + dd').allTextContents();
-    assert.equal((await page.locator('h1, .outcome').allTextContents()).join(' '), decision);
-    shows(figures[0], today.recorded_seconds);
-    shows(figures[2].replace(' USD', ''), Math.max(0, cost.of_30_days));
+    const {decision, today, cost} = json('plan'), figures = await page.locator('.bars dd').allTextContents();
+    assert.equal((await page.locator('h1:not(.decision), .outcome').allTextContents()).join(' '), decision);
+    shows(figures[0].replace(/ ([mhd])\w+/, '$1'), today.recorded_seconds);
+    if (cost.of_30_days > 0) assert.ok((await page.innerText('.points')).includes(`${cost.of_30_days.toLocaleString('en-US')} USD`));
     assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
     assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 8, 'more than eight sheets');
   },

@@ -16,12 +16,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // slidesOf returns the deck of some folders.
@@ -93,13 +93,11 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 	}
 	write(t, "held.csv", held)
 
-	mean := func(key string) func(answer.Row) string {
-		return func(row answer.Row) string { return tableprint.Rounded(*row.Means.Known(key)) }
+	mean := func(key string) func(answer.Row) float64 {
+		return func(row answer.Row) float64 { return *row.Means.Known(key) }
 	}
-	workDelay, p95Wait := mean(metrics.MeanWorkDelayKey), mean("mean_p95_wait_seconds")
-	expectedWait := func(row answer.Row) string {
-		return text.Span([]float64{row.ExpectedWait.Low, row.ExpectedWait.High}, tableprint.Rounded)
-	}
+	workDelay := mean(metrics.MeanWorkDelayKey)
+	expectedWait := func(row answer.Row) float64 { return row.ExpectedWait.High }
 	at := func(position int) func([]answer.Row) int { return func([]answer.Row) int { return position } }
 	advised := func(rows []answer.Row) int {
 		return slices.IndexFunc(rows, func(row answer.Row) bool { return row.Advised })
@@ -115,15 +113,15 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		command       string
-		figure        func(answer.Row) string // nil if the answer compares no rows
+		figure        func(answer.Row) float64 // nil if the answer compares no rows
 		before, after func([]answer.Row) int
-		panels        int // of the first chart, at least
+		panels        int // of the chart on the second slide, at least
 		marksSizes    bool
 		has, lacks    []deck.Kind
 	}{
 		"policies": {command: "run" + sample + "--policy per-pod,gang,gang-topology --replays 2", figure: workDelay, before: under("gang"), after: advised,
 			panels: 4, has: []deck.Kind{deck.GainsSlide, deck.PeriodSlide, deck.TeamsSlide}, lacks: []deck.Kind{deck.OptionsSlide, deck.StepsSlide}},
-		"what-if": {command: "run" + sample + "--policy kueue --set quota.llm=56 --set quota.vision=24 --replays 2", figure: p95Wait, before: at(1), after: at(0),
+		"what-if": {command: "run" + sample + "--policy kueue --set quota.llm=56 --set quota.vision=24 --replays 2",
 			panels: 2, has: []deck.Kind{deck.OptionsSlide}, lacks: []deck.Kind{deck.GainsSlide, deck.StepsSlide}},
 		"one-axis": {command: "sweep" + sample + "--policy kueue --vary nodes=12,14,16,18 --steps=false --replays 2" + target, figure: expectedWait, before: at(0), after: advised,
 			panels: 3, marksSizes: true, has: []deck.Kind{deck.GainsSlide, deck.StepsSlide}},
@@ -138,10 +136,10 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 		"schedule": {command: "plan docs/guides/quarter.csv --nodes 25x8 --policy backfill --quotas none --target p95<=3h --growth llm=10% --through 2026-11-30",
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.StepsSlide}, lacks: []deck.Kind{deck.OptionsSlide, deck.GainsSlide}},
 		"no-decision": {command: "plan held.csv --nodes 4x8 --policy kueue --target p95<=1h", panels: 1, lacks: []deck.Kind{deck.CausesSlide, deck.StepsSlide, deck.GainsSlide}},
-		"no-waits": {command: "plan log.csv --nodes 2x8 --quotas none --policy kueue --target p95<=10m", figure: expectedWait, before: at(0), after: advised,
+		"no-waits": {command: "plan log.csv --nodes 2x8 --quotas none --policy kueue --target p95<=10m", figure: func(row answer.Row) float64 { return row.ExpectedWait.Expected }, before: at(0), after: advised,
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.StepsSlide}},
 		"new-plan": {command: "plan new --target p95<=4h --seeds 1", panels: 1, marksSizes: true, lacks: []deck.Kind{deck.StepsSlide, deck.PeriodSlide, deck.GainsSlide}},
-		"new-uplinks": {command: "sweep new --policy per-pod,gang --vary uplinks=1:1,8:1 --vary seed=1", figure: workDelay, before: under("per-pod"), after: advised,
+		"new-uplinks": {command: "sweep new --policy per-pod,gang --vary uplinks=1:1,8:1 --vary seed=1",
 			panels: 4, lacks: []deck.Kind{deck.StepsSlide, deck.PeriodSlide, deck.GainsSlide}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -151,16 +149,15 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 				t.Fatal(err)
 			}
 			a, slides := result.Answer, slidesOf(t, name)
-			first := slides[0]
-			if first.Title != a.Headline[0] || first.Chart == nil || len(first.Chart.Panels) < c.panels {
-				t.Fatalf("the first slide is %+v, want %q over at least %d panels", first, a.Headline[0], c.panels)
+			summary, first := slides[0].Summary, slides[1]
+			if first.Kind != deck.EvidenceSlide || len(first.Chart.Panels) < c.panels {
+				t.Fatalf("the second slide is %+v, want at least %d panels", first, c.panels)
 			}
-
+			expectSummaryOf(t, a, summary)
 			if c.figure != nil {
-				got := lists.Map(first.Tiles, func(tile figure.Tile) string { return tile.Value })
-				want := []string{c.figure(a.Rows[c.before(a.Rows)]), c.figure(a.Rows[c.after(a.Rows)])}
+				got, want := valuesOfBars(summary), []float64{c.figure(a.Rows[c.before(a.Rows)]), c.figure(a.Rows[c.after(a.Rows)])}
 				if len(got) < 2 || !slices.Equal(got[:2], want) {
-					t.Errorf("figures = %q, want %q first", got, want)
+					t.Errorf("bars = %+v, want %v first", summary.Chart.Bars, want)
 				}
 			}
 			if c.marksSizes {
@@ -181,13 +178,13 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 				if slices.Contains(c.lacks, s.Kind) {
 					t.Errorf("the deck has the slide %q", s.Title)
 				}
-				if s.Chart == nil {
+				if s.Chart == nil && s.Summary == nil {
 					continue
 				}
-				if s.Chart.Topic == plots.OnTeams {
+				if s.Chart != nil && s.Chart.Topic == plots.OnTeams {
 					expectTeamsOf(t, a, s.Chart)
 				}
-				if !strings.Contains(page, ">"+s.Title+"</h") {
+				if s.Kind != deck.EvidenceSlide && !strings.Contains(page, ">"+s.Title+"</h") { // the page has that chart under the headline
 					t.Errorf("the page lacks the slide %q", s.Title)
 				}
 			}
@@ -197,6 +194,45 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func valuesOfBars(s *answer.Summary) []float64 {
+	return lists.Map(s.Chart.Bars, func(b answer.Bar) float64 { return b.Value })
+}
+
+// engineersWords has the words that no first slide may have.
+var engineersWords = regexp.MustCompile(`(?i)\b(gang|per-pod|corrected|replays?|match|p95)\b`)
+
+// expectSummaryOf requires that a first slide has the decision of an answer in few and plain words, and the figures of its teams or months.
+func expectSummaryOf(t *testing.T, a answer.Result, s *answer.Summary) {
+	t.Helper()
+	if !reflect.DeepEqual(s.Ruling, a.Ruling) {
+		t.Errorf("the first slide decides %+v, want %+v", s.Ruling, a.Ruling)
+	}
+	if len(s.Points) < 1 || len(s.Points) > 4 || len(s.Chart.Bars) < 2 || len(s.Chart.Bars) > 4 {
+		t.Errorf("the first slide has %d points and %d bars, want up to four of each", len(s.Points), len(s.Chart.Bars))
+	}
+	if word := engineersWords.FindString(fmt.Sprint(s.Title, s.Points, s.Chart.Heading, s.Chart.Bars, s.Foot)); word != "" && s.Title != a.Headline[0] {
+		t.Errorf("the first slide says %q: %+v", word, s)
+	}
+
+	var want []float64
+	toBuy := file.Or(a.Ruling.NodesToBuy, 0)
+	switch {
+	case a.Ruling.Kind == answer.Effect:
+		for _, team := range a.Teams[:2] {
+			want = append(want, *team.Today.P95WaitSeconds, *team.After.P95WaitSeconds)
+		}
+	case a.Purchases != nil:
+		today, last := *a.Purchases[0].Nodes-*a.Purchases[0].NodesToBuy, a.Purchases[len(a.Purchases)-1]
+		want, toBuy = []float64{float64(today), float64(*last.Nodes), float64(*last.NodesWithHeadroom)}, *last.Nodes-today
+	}
+	if got := valuesOfBars(s); want != nil && !slices.Equal(got, want) {
+		t.Errorf("bars = %v, want %v", got, want)
+	}
+	if toBuy > 0 && s.Title != a.Headline[0] && !strings.Contains(s.Title, " "+text.Count(toBuy, "node")) {
+		t.Errorf("title = %q, want a purchase of %d nodes", s.Title, toBuy)
 	}
 }
 
@@ -223,7 +259,7 @@ func TestADeckInMarkdownHasTheSlidesOfThePDFAndSparesEdits(t *testing.T) {
 	gangplan(t, exitOK, words(command)...)
 
 	slides, document := slidesOf(t, "runs"), textOf(t, "review.md")
-	charts := lists.Filter(slides, func(s *deck.Slide) bool { return s.Chart != nil })
+	charts := lists.Filter(slides, func(s *deck.Slide) bool { return s.Chart != nil || s.Summary != nil })
 	links := regexp.MustCompile(`!\[\]\((\S+)`).FindAllStringSubmatch(document, -1)
 	if headings := len(lists.Distinct(regexp.MustCompile(`(?m)^# .*`).FindAllString(document, -1))); headings != len(slides) || len(links) != len(charts) {
 		t.Fatalf("%d headings and %d pictures, want %d and %d:\n%s", headings, len(links), len(slides), len(charts), document)

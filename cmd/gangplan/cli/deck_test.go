@@ -96,9 +96,9 @@ func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first, chart := pages[0], pages[0]
-	if !strings.Contains(brief, "> "+first.Title) {
-		t.Errorf("title = %q, want the headline of\n%s", first.Title, brief)
+	chart := pages[1]
+	if headline := headlineOfPage(reportedPage(t, "runs")); !strings.Contains(brief, "> "+answer.SentencesOf(headline)[0]) {
+		t.Errorf("headline = %q, want the headline of\n%s", headline, brief)
 	}
 	if rows := chart.Panels[0].Bars.Categories; len(rows) != 2 || strings.Contains(chart.Caption, "could move to") {
 		t.Errorf("rows = %q and caption = %q, want two of Slurm, and no other scheduler cited", rows, chart.Caption)

@@ -148,7 +148,7 @@ func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
 	const effect = "With scale.cluster=1.5, the p95 wait falls from 60m to 0s"
 	gangplan(t, exitOK, "report", "larger", "-o", "page.html")
 	page, err := os.ReadFile("page.html")
-	if err != nil || !strings.Contains(string(page), "<h1>"+effect) {
+	if err != nil || !strings.Contains(string(page), `"outcome">`+effect) {
 		t.Errorf("the page does not open with %q (%v)", effect, err)
 	}
 

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"regexp"
@@ -106,7 +107,7 @@ func expectReadable(t *testing.T, page *figure.Chart) {
 	}
 
 	hasData := page.Table != nil || slices.ContainsFunc(page.Panels, func(p figure.Panel) bool { return p.Empty == "" })
-	if !hasData || numbers < 4 && page.Table == nil {
+	if page.Summary == nil && (!hasData || numbers < 4 && page.Table == nil) {
 		faults = append(faults, "it has no data")
 	}
 	for _, cell := range cellsOf(page) {
@@ -164,9 +165,8 @@ func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
 	}
 	gangplan(t, exitOK, words("run jobs.csv --nodes 1x8 --policy per-pod,gang --replays 1 --out runs")...)
 
-	notes := slideOf(slidesOf(t, "runs"), deck.AssumptionsSlide).Table.Notes
-	if !slices.ContainsFunc(notes, func(n figure.Note) bool { return strings.Contains(n.Text, "queues") }) {
-		t.Errorf("appendix = %q, want the caveat on the queues in it", notes)
+	if risks := fmt.Sprint(slideOf(slidesOf(t, "runs"), deck.TrustSlide).Table); !strings.Contains(risks, "queues") {
+		t.Errorf("risks = %s, want the caveat on the queues among them", risks)
 	}
 }
 

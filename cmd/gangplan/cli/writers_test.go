@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 type answered struct{ Answer answer.Result }
@@ -41,11 +40,15 @@ func TestEveryWriterAgrees(t *testing.T) {
 
 		table, _ := gangplan(t, exitOK, words(line+" -o table")...)
 		page := reportedPage(t, command)
-		title, inDeck := adviceOfDeck(t, command)
+		summary := slidesOf(t, command)[0].Summary
+		expectSummaryOf(t, result, summary)
+		bar := lists.Find(summary.Chart.Bars, func(b *answer.Bar) bool { return b.Role == answer.AdvisedBar })
+		if bar == nil || tableprint.Rounded(bar.Value) != figureOf(advised[0]) {
+			t.Errorf("the deck of %s advises %+v, want %s", command, bar, figureOf(advised[0]))
+		}
 		for writer, shown := range map[string][2]string{
 			"table": {headlineOf(table), linesWith(table, answer.AdvisedMark)},
 			"page":  {headlineOfPage(page), html.UnescapeString(linesWith(page, `<tr class="advised">`))},
-			"deck":  {title, inDeck},
 		} {
 			if !strings.HasPrefix(shown[0], result.Headline[0]) {
 				t.Errorf("the %s of %s opens with %q, want %q", writer, command, shown[0], result.Headline[0])
@@ -72,27 +75,6 @@ func figureOf(row answer.Row) string {
 
 func linesWith(output, mark string) string {
 	return strings.Join(lists.Filter(strings.Split(output, "\n"), func(line string) bool { return strings.Contains(line, mark) }), "\n")
-}
-
-// adviceOfDeck returns the first title, and the figures of the first slide with the cells of the bold rows.
-func adviceOfDeck(t *testing.T, folder string) (title, cells string) {
-	t.Helper()
-	pages, err := pagesOf(t, plots.ReviewKind, folder)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, tile := range pages[0].Tiles {
-		cells += tile.Value + "\n"
-	}
-	for _, page := range pages {
-		if page.Table == nil {
-			continue
-		}
-		for _, i := range page.Table.Bold {
-			cells += strings.Join(page.Table.Rows[i], " ") + "\n"
-		}
-	}
-	return pages[0].Title, cells
 }
 
 func expectRows(t *testing.T, written string, want []answer.Row) {

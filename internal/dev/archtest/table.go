@@ -54,7 +54,11 @@ var allowedImports = map[string][]string{
 	"internal/study":        slices.Concat(simulation, []string{"internal/study/decide"}),
 	"internal/study/decide": {}, // it knows no scenario and no wording
 	"internal/study/site":   slices.Concat(simulation, []string{"internal/study", "internal/importer"}),
-	"internal/review":       slices.Concat(simulation, []string{"internal/study"}),
+	"internal/review":       slices.Concat(simulation, []string{"internal/study", "internal/review/deck"}),
+	// A deck takes its words from an answer, so it reads no plan and no sweep.
+	"internal/review/deck": slices.Concat(simulation, []string{
+		"internal/review/figure", "internal/review/plots", "internal/study/advise/levers", "internal/study/record", "internal/study/size",
+	}),
 	"internal/verify": slices.Concat(simulation, []string{
 		"internal/importer", "internal/study", "internal/verify/probe", "testdata",
 	}),

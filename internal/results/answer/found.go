@@ -11,10 +11,11 @@ import (
 // inferredSettings returns a clause for each setting that only the log shows. The hint of the last has the flags that overrule them.
 func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	const inferNothing = "--infer=false"
+	subjects := map[string]string{"--nodes FILE": "Nodes", "--quotas": "Quotas", inferNothing: "Scheduler", "--packing=false": "Scheduler"}
 	var flags []string
 	add := func(isShown bool, flag, format string, args ...any) {
 		if isShown {
-			settings = append(settings, Sentence{Text: fmt.Sprintf(format, args...)})
+			settings = append(settings, Sentence{Text: fmt.Sprintf(format, args...), subject: subjects[flag]})
 			flags = lists.AppendNew(flags, flag)
 		}
 	}

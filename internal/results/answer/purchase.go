@@ -125,7 +125,7 @@ func HeadroomMark(share string) string { return " (" + share + " headroom)" }
 
 // HeadroomLegend explains the size with a share of headroom in a table. Beside a column of chances, no label has that word.
 func HeadroomLegend(table BriefTable, nodes int, share string) Sentence {
-	words := fmt.Sprintf("A cluster of %s has %s headroom, which means that it also meets the target with %[2]s more demand.", text.Count(nodes, "node"), share)
+	words := fmt.Sprintf("A cluster of %s has %s headroom, which means at least %[2]s more GPUs than the minimum.", text.Count(nodes, "node"), share)
 	return Sentence{Text: words, IsBackground: table.Has(ChanceColumn)}
 }
 

@@ -46,6 +46,7 @@ type Sentence struct {
 	Opens bool
 	// term and meaning are the parts of a Definition, which a terminal sets in two columns. They are "" in any other sentence.
 	term, meaning string
+	subject       string // of an inferred setting, as a Ground has it
 	clause        string // of which OfClause has made the Text, or ""
 }
 

@@ -26,6 +26,9 @@ type Stored struct {
 	// FromDay counts the days of a log without dates that precede the chosen period.
 	FromDay int `json:"from_day,omitempty"`
 
+	// Burst is nil unless the jobs of a few days had most of the waiting.
+	Burst *Burst `json:"burst,omitempty"`
+
 	// TenantsAreUsers says that each tenant of the log is one person. HasRowsOfUsers says that the rows are those tenants, and no queues.
 	TenantsAreUsers bool `json:"tenants_are_users,omitempty"`
 	HasRowsOfUsers  bool `json:"rows_are_users,omitempty"`
@@ -62,6 +65,7 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 	s.WeeksOfAll, _ = c.Rows(Week, ofAll)
 
 	covered := c.coveredFor(site)
+	s.Burst = c.burst(site, covered.from)
 	last := c.lastSubmission()
 	if !site.Start.IsZero() {
 		s.From = site.dateOf(covered.from)

@@ -38,7 +38,7 @@
 //   - Tables: brieftable.go has that of a brief, legend.go its legend, and numbers.go the same figures for JSON and
 //     CSV, whose order is in columns.go. figures.go defines the side effects, faults.go the words that replace a
 //     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.
-//   - The answer: answer.go builds it, brief.go assembles its opening, base.go chooses the row against which the others are set,
+//   - The answer: answer.go builds it, review.go adds what its slides need, brief.go assembles its opening, base.go chooses the row against which the others are set,
 //     and needless.go says what the screen leaves out. subject.go, basis.go,
 //     waiting.go, gpumodels.go and tiers.go each fill some of its lines. schedulers.go names the policies, and
 //     labels.go the rows with changes.

@@ -12,7 +12,7 @@ import (
 )
 
 // causes has why jobs waited in the log, or else why GPUs are idle while they wait in the replay of the answer's base. It is nil if
-// the first slide has that chart, or if no job waited.
+// the chart of the headline is that chart, or if no job waited.
 func (r Result) causes() *Slide {
 	check := r.Answer.Brief.Check
 	if parts := answer.WaitingParts(check); parts != nil {
@@ -71,7 +71,7 @@ func (r Result) waitingChart() *plots.Chart {
 	return c
 }
 
-// wholePercent rounds as the line Waiting does, which the appendix has.
+// wholePercent rounds as the line Waiting of a brief does.
 func wholePercent(share float64) string { return text.Number(100*share, 0) + "%" }
 
 func sharesPanel(title string, names []string, shares []float64) figure.Panel {

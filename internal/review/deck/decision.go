@@ -1,97 +1,92 @@
 package deck
 
 import (
-	"slices"
-	"strings"
-
+	"fmt"
+	"cmp"
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file has the first slide of a review.
+// This file has the first two slides of a review.
 
-// mostWordsBeside is the length up to which the first slide adds further figures of the headline. It always has the first figures,
-// and each sentence without which its title would mislead.
-const mostWordsBeside = 55
-
-func wordCount(texts ...string) int { return len(strings.Fields(strings.Join(texts, " "))) }
-
-// decision has the headline, up to three large figures, and the chart that bears them out.
+// decision has the summary of the answer.
 func (r Result) decision() *Slide {
-	parts := r.Answer.ForSlides().Slide(plots.PremiseCodes...)
-	s := &Slide{Kind: AnswerSlide, Title: r.subject(), Tiles: r.Tiles(), Chart: r.FirstChart(), Foot: r.subject()}
-	s.Terms = r.termsOfFirst(s)
-	switch {
-	case r.isOutgrown():
-		s.Table, s.Terms = r.outgrownTable(), ""
-	case s.Chart == nil:
-		s.Table = tableOf(r.briefTable())
-	default:
-		s.Foot = r.footOf(s.Chart)
-	}
-	if parts.Headline == nil {
-		return s
-	}
+	summary := r.Answer.Summary()
+	return &Slide{Kind: AnswerSlide, Title: summary.Title, Summary: &summary, Foot: summary.Foot}
+}
 
-	words, premises, _ := r.divideHeadline(parts)
-	words = append(words, r.onNetwork(parts), r.onCause(), parts.Mismatch)
-	if s.Chart != nil {
-		words = append(words, s.Chart.Reservations()...)
+var barColors = map[answer.BarRole]figure.Color{
+	answer.TodayBar: {R: 136, G: 136, B: 136}, answer.AdvisedBar: figure.Style(0), answer.OptionBar: {R: 158, G: 200, B: 226}, answer.WorseBar: figure.Style(1),
+}
+
+func summaryOf(s *answer.Summary) *figure.Summary {
+	return &figure.Summary{
+		Points:  lists.Map(s.Points, func(p answer.Point) figure.Note { return figure.Note{Label: string(p.Label), Text: p.Text} }),
+		Heading: s.Chart.Heading,
+		Bars: lists.Map(s.Chart.Bars, func(b answer.Bar) figure.LabelledBar {
+			return figure.LabelledBar{Label: b.Label, Text: b.Text, Value: b.Value, Color: barColors[b.Role]}
+		}),
 	}
-	if r.IsNewCluster {
-		words = append(words, "The jobs are made up.")
-	} else if r.schedule() != nil && !r.isOutgrown() {
-		words = append(words, "The rate of growth is an assumption, and is not taken from the log.")
+}
+
+// evidence has the chart that bears the headline out. It is nil if there is none.
+func (r Result) evidence() *Slide {
+	c := r.FirstChart()
+	if c == nil {
+		return nil
 	}
-	s.Title, s.Words, s.Foot = parts.Headline[0].Text, plots.JoinSentences(words...), plots.JoinSentences(append(premises, s.Foot)...)
+	s := &Slide{Kind: EvidenceSlide, Title: r.evidenceTitle(c), Chart: c, Terms: r.termsOfEvidence(c), Foot: r.footOf(c)}
+	if changes := r.whatIf(); changes != nil && r.ruling().Kind != answer.Effect {
+		s.Words = "These figures are with " + text.Few(changes, 2) + "."
+	}
+	s.Words = plots.JoinSentences(append([]string{s.Words}, c.Reservations()...)...)
+	if r.matchesPoorly() && !r.causeLeads() {
+		s.Words = plots.JoinSentences(s.Words, unsureFigures)
+	}
 	return s
+}
+
+// evidenceTitle gives the figures of the decision that a chart shows. If the rows have none, it is the first sentence of the headline.
+func (r Result) evidenceTitle(c *plots.Chart) string {
+	result, networks := r.Answer.Result(), r.Answer.Review().Networks
+	m, advised := r.measure(result.Rows), answer.AdvisedRow(result.Rows, result.Ruling)
+	base := lists.Find(result.Rows, func(row *answer.Row) bool { return row.Kind == answer.WhatIfRow && !row.Advised })
+	base = cmp.Or(base, lists.Find(result.Rows, func(row *answer.Row) bool { return row.IsBase }))
+	months := lists.Filter(r.schedule(), func(month answer.DatedPurchase) bool { return month.Nodes != nil })
+
+	switch {
+	case r.teamsLead() && c.Topic == plots.OnTeams:
+		return r.gainsTitle()
+	case r.causeLeads():
+		return waitingSentence(answer.WaitingParts(r.Answer.Brief.Check)[0])
+	case networks != nil && networks.Softened != nil:
+		const format = "With %s, the %s is %s under %s, and %s under %s."
+		worse, softened := networks.Worse, networks.Softened
+		return fmt.Sprintf(format, worse.Name, metrics.Title(networks.Metric), tableprint.Rounded(worse.Seconds), worse.Scheduler, tableprint.Rounded(softened.Seconds), softened.Scheduler)
+	case len(months) > 1 && *months[0].Nodes < *months[len(months)-1].Nodes:
+		first, last := months[0], months[len(months)-1]
+		return fmt.Sprintf("The cluster needs at least %s in %s, and %d in %s.", text.Count(*first.Nodes, "node"), monthOf(first), *last.Nodes, monthOf(last))
+	case months != nil || advised == nil || base == nil || m.of(*advised) == nil || m.of(*base) == nil || result.Ruling.BuyAfter != "":
+	case advised.IsBase && advised.Nodes > 0:
+		return fmt.Sprintf("On today's %s, the %s is %s over the whole period.", text.Count(advised.Nodes, "node"), m.title, m.text(*advised))
+	case !advised.IsBase && m.text(*advised) != m.text(*base):
+		return fmt.Sprintf("The recommended option has a %s of %s, instead of %s.", m.title, m.text(*advised), m.text(*base))
+	}
+	if headline := r.Answer.Screen(answer.Page).Headline; len(headline) > 0 {
+		return headline[0]
+	}
+	return c.Finding()
 }
 
 // isOutgrown reports whether the headline rejects its own schedule, since later jobs of the log already miss the target.
 func (r Result) isOutgrown() bool {
 	months := r.schedule()
 	return months != nil && months[0].IsOutgrown
-}
-
-// outgrownTable stands in for a chart. The result has only the weeks of the chosen period, and those do not show the obstacle.
-func (r Result) outgrownTable() *figure.Table {
-	jobs := "an earlier part of the log"
-	if period := r.Answer.Brief.Scope.Period; period != nil {
-		jobs = period.JobsInWords()
-	}
-	row := []string{"The schedule rests only on " + jobs + ".", "Make the plan again from the later jobs of the log, before you decide what to buy."}
-	return &figure.Table{Header: []string{"what is wrong", "what to do"}, Rows: [][]string{row}, Words: 2, IsAiry: true}
-}
-
-// divideHeadline returns the sentences after the title that the first slide has under its title, those that it has in its foot, and
-// those that it leaves to the appendix.
-func (r Result) divideHeadline(parts *answer.Slide) (words, premises, omitted []string) {
-	rest := parts.Headline[min(1, len(parts.Headline)):]
-	isNeeded := func(s answer.SlideSentence) bool { return s.Qualifies || s.IsGain }
-	count := wordCount(r.onNetwork(parts), r.onCause(), parts.Mismatch)
-	for _, sentence := range rest {
-		if isNeeded(sentence) && !sentence.IsPremise {
-			count += wordCount(sentence.Text)
-		}
-	}
-
-	for _, sentence := range rest {
-		if !isNeeded(sentence) {
-			count += wordCount(sentence.Text)
-		}
-		switch {
-		case sentence.IsPremise:
-			premises = append(premises, sentence.Text)
-		case isNeeded(sentence) || count <= mostWordsBeside:
-			words = append(words, sentence.Text)
-		default:
-			omitted = append(omitted, sentence.Text)
-		}
-	}
-	return words, premises, omitted
 }
 
 // FirstChart returns the chart that shows the headline, or nil if there is none.
@@ -114,48 +109,16 @@ func (r Result) FirstChart() *plots.Chart {
 	return own
 }
 
-// causeLeads reports whether the first slide shows why jobs waited, because that keeps the answer from deciding.
+// causeLeads reports whether the chart of the headline shows why jobs waited, because that keeps the answer from deciding.
 func (r Result) causeLeads() bool {
 	isUndecided := r.Answer.Lead() == answer.CauseLeads && r.ruling().Kind == answer.CannotTell
 	return isUndecided && answer.WaitingParts(r.Answer.Brief.Check) != nil && !r.ownChartMustLead()
 }
 
-// teamsLead reports whether the first slide shows what a what-if does to each team.
+// teamsLead reports whether the chart of the headline shows what a what-if does to each team.
 func (r Result) teamsLead() bool {
 	teams := r.Answer.Brief.Teams
 	return r.ruling().Kind == answer.Effect && teams != nil && teams.IsOfWhatIf && !r.ownChartMustLead()
 }
 
 func (r Result) ownChartMustLead() bool { return len(r.Charts) > 0 && r.Charts[0].MustLead }
-
-// onNetwork has the answer on the network of a sweep whose headline only chooses a policy. It is "" for any other result.
-func (r Result) onNetwork(parts *answer.Slide) string {
-	if r.Sweep == nil || !r.Sweep.ComparesPolicies() || !r.Sweep.ChoiceLeads() || r.Sweep.WithRole(sweep.NetworkRole) == nil {
-		return ""
-	}
-	if others := r.Sweep.Except(r.Sweep.WithRole(sweep.NetworkRole)...); len(others) > 1 { // the further answer may be on another axis
-		return ""
-	}
-	if further := lists.Find(parts.Lines, func(l *answer.Line) bool { return l.Role == answer.FurtherAnswer }); further != nil {
-		return further.Text
-	}
-	return ""
-}
-
-// onCause says why the logged jobs waited if the answer is a change or a purchase, and where to look if the log does not show why.
-// Otherwise it returns "".
-func (r Result) onCause() string {
-	if r.causeLeads() && answer.RestLeads(r.Answer.Brief.Check) {
-		var weeks history
-		if r.LookBack != nil {
-			weeks, _ = weeksOf(r.LookBack.WeeksOfAll)
-		}
-		return plots.JoinSentences(onLastWeek(weeks), "Look for what a log cannot show, such as limits, dependencies or nodes out of service.")
-	}
-	parts := answer.WaitingParts(r.Answer.Brief.Check)
-	acts := slices.Contains([]answer.Kind{answer.MakeChanges, answer.Buy, answer.ChangeAndBuy}, r.ruling().Kind)
-	if parts == nil || !acts || r.Answer.Lead() != answer.DecisionLeads || r.schedule() != nil || r.whatIf() != nil {
-		return ""
-	}
-	return waitingSentence(parts[0])
-}

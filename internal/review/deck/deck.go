@@ -8,13 +8,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.
@@ -33,14 +29,9 @@ type Result struct {
 type Facts struct {
 	Log      *metrics.Log
 	LookBack *lookback.Stored
-	Plan     *plan.Plan
-	Sweep    *sweep.Review
-	Effect   *ranking.Effect
-	Currency string
 
 	Targets       []string // as --target takes them
 	GuessesModels bool     // its jobs train models that the log does not name
-	IsNewCluster  bool     // so it has no today, and nothing to change
 }
 
 // A Review is one or more results on one site. The first leads: it alone gives the decision, the target, today's figures and the
@@ -53,8 +44,9 @@ type Kind string
 // The kinds, in the order of a deck.
 const (
 	AnswerSlide      Kind = "answer"
+	EvidenceSlide    Kind = "evidence" // has the chart of the headline
 	OptionsSlide     Kind = "options"
-	SideEffectsSlide Kind = "side-effects" // of a grid, whose first slide has no room for them
+	SideEffectsSlide Kind = "side-effects" // of a grid, whose chart has no room for them
 	GainsSlide       Kind = "gains"
 	PeriodSlide      Kind = "period"
 	TeamsSlide       Kind = "teams"
@@ -63,19 +55,20 @@ const (
 	TrustSlide       Kind = "trust"
 	FurtherSlide     Kind = "further" // has the chart of a folder that does not lead
 	AssumptionsSlide Kind = "assumptions"
+	MatchSlide       Kind = "match"
 	TermsSlide       Kind = "terms"
 )
 
 // A Slide is one step of a review. A page shows it under a heading.
 type Slide struct {
-	Kind  Kind
-	Title string        // one sentence
-	Words string        // continue the title
-	Tiles []figure.Tile // up to three figures
-	Chart *plots.Chart  // may be nil
-	Table *figure.Table // may be nil
-	Terms string        // explains the words of the slide
-	Foot  string        // says where the figures come from
+	Kind    Kind
+	Title   string          // one sentence
+	Words   string          // continue the title
+	Summary *answer.Summary // only the first slide has one
+	Chart   *plots.Chart    // may be nil
+	Table   *figure.Table   // may be nil
+	Terms   string          // explains the words of the slide
+	Foot    string          // says where the figures come from
 }
 
 // Page lays a slide out.
@@ -85,7 +78,10 @@ func (s *Slide) Page() *figure.Chart {
 		*page = s.Chart.Chart
 	}
 	page.Title, page.Subtitle, page.Caption = s.Title, s.Words, s.Foot
-	page.Table, page.Tiles, page.Footnotes = s.Table, s.Tiles, []string{s.Terms}
+	page.Table, page.Footnotes = s.Table, []string{s.Terms}
+	if s.Summary != nil {
+		page.Summary = summaryOf(s.Summary)
+	}
 	page.Width, page.Height = deckWidth, deckHeight
 	return page
 }
@@ -93,15 +89,21 @@ func (s *Slide) Page() *figure.Chart {
 // Slides returns the whole deck.
 func (all Review) Slides() []*Slide {
 	story := all.Story()
-	return slices.Concat(story, all[0].assumptions(), all[0].terms(story))
+	slides := slices.Concat(story, all[0].assumptions())
+	if match := all.Match(); match != nil {
+		slides = append(slides, match)
+	}
+	return append(slides, all[0].terms(story)...)
 }
+
+// Match returns the slide of the appendix that sets the simulation against the log, or nil.
+func (all Review) Match() *Slide { return all[0].match() }
 
 // Story returns the slides before the appendix. The first is the answer.
 func (all Review) Story() []*Slide {
 	lead := all[0]
-	first := lead.decision()
 	slides := []*Slide{
-		first, all.options(first), lead.sideEffects(), lead.gains(), lead.period(), lead.teams(), lead.causes(), all.steps(), lead.trust(),
+		lead.decision(), lead.evidence(), all.options(), lead.sideEffects(), lead.gains(), lead.period(), lead.teams(), lead.causes(), all.steps(), lead.trust(),
 	}
 	slides = lists.Filter(slides, func(s *Slide) bool { return s != nil })
 
@@ -140,7 +142,7 @@ func (r Result) differenceOf(other Result) string {
 	const unlike = "Its figures are not among the options, because "
 	switch {
 	case other.GuessesModels != r.GuessesModels:
-		return unlike + "only one of the two folders guesses training models."
+		return unlike + "only one of the two results simulates how the network slows the jobs."
 	case !slices.EqualFunc(other.targets(), r.targets(), isSameTarget):
 		return unlike + "it has another target."
 	case !slices.Equal(other.whatIf(), r.whatIf()):
@@ -153,13 +155,8 @@ func (r Result) differenceOf(other Result) string {
 	return ""
 }
 
-// whatIf has in words what sets a result apart from today's cluster. A plan keeps that beside its brief.
-func (r Result) whatIf() []string {
-	if r.Plan != nil && r.Plan.WhatIf != nil {
-		return lists.Map(r.Plan.WhatIf.Changes, file.InWords)
-	}
-	return r.Answer.Brief.WhatIf.Changes
-}
+// whatIf has in words what sets a result apart from today's cluster.
+func (r Result) whatIf() []string { return r.Answer.WhatIfChanges() }
 
 // alike returns the further results that have the premises of the lead.
 func (all Review) alike() []Result {

@@ -15,8 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/study/advise"
-	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
 // madeUpLookBack has teams of which the first uses most and the last waits longest, and a further month without submissions.
@@ -42,6 +40,7 @@ func resultWithRows(folder string, count int, changes ...string) Result {
 	}
 	b.Rows[count-1].Advised, b.Rows[count-1].Changes = true, changes
 	b.Table.Headings = []string{""}
+	b.Review = func() answer.Review { return answer.Review{Changes: ranking.ChangeSteps(b.Ruling)} }
 	for _, row := range b.Rows {
 		row.Labels = []string{row.Name}
 		b.Table.Rows = append(b.Table.Rows, row)
@@ -59,7 +58,7 @@ func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
 		"training models":  {func(r *Result) { r.GuessesModels = true }, false},
 		"other quotas":     {func(r *Result) { r.LookBack.Months[0].QuotaGPUs = new(8.0) }, false},
 		"a what-if":        {func(r *Result) { r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"} }, false},
-		"a plan's what-if": {func(r *Result) { r.Plan = &plan.Plan{WhatIf: &plan.WhatIf{Changes: []string{"demand=2"}}} }, false},
+		"a plan's what-if": {func(r *Result) { withReview(r, answer.Review{WhatIf: doubledDemand}) }, false},
 		"no look back":     {func(r *Result) { r.LookBack = nil }, false},
 	} {
 		other := resultWithRows("sweep", 2, "packing", "borrowing")
@@ -101,27 +100,6 @@ func TestTheWeeksStackAllTeams(t *testing.T) {
 	}
 }
 
-func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
-	a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Buy.")}}
-	a.Findings = notice.Findings{
-		notice.Warning("a", "Lesser."), notice.Assumption("b", "Background."), notice.Warning(notice.GroupsMiss, "Settled."),
-		notice.Doubt("c", "Grave."), notice.Warning("d", "Fourth."),
-	}
-	got := lists.Map(doubtsTable(a, a.Doubts()).Rows, func(row []string) string { return row[0] })
-	if want := []string{"Grave.", "Settled.", "Lesser."}; !slices.Equal(got, want) {
-		t.Errorf("caveats = %q, want %q", got, want)
-	}
-}
-
-func TestTheStepsOfAWhatIfNameIt(t *testing.T) {
-	r := resultWithRows("plan", 2, "packing", "borrowing")
-	today := (Review{r}).steps().Title
-	r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"}
-	if got, want := (Review{r}).steps().Title, "Given twice the demand, "+strings.ToLower(today); got != want {
-		t.Errorf("title = %q, want %q", got, want)
-	}
-}
-
 func TestNoTeamWaitedLongestIfOneWithoutABarWaitedLonger(t *testing.T) {
 	for teams, want := range map[int]bool{3: true, 30: false} {
 		title := Result{Facts: Facts{LookBack: madeUpLookBack(teams, 1)}}.teams().Title
@@ -137,67 +115,6 @@ func TestThePeriodQuotesTheShareOfTheLookBack(t *testing.T) {
 	r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: 0.67}}
 	if title := r.period().Title; !strings.Contains(title, "83%") {
 		t.Errorf("title = %q, want 83%%", title)
-	}
-}
-
-func TestNoPurchaseIsDueBeforeItsHeadlineSays(t *testing.T) {
-	for name, c := range map[string]struct {
-		buyAfter answer.Precondition
-		want     []string // when each step is due
-	}{
-		"a plain purchase":   {"", []string{now, now, afterFourWeeks}},
-		"the changes may do": {answer.AfterChanges, []string{now, afterFourWeeks, ifStillMissed}},
-		"a remedy first":     {answer.AfterRemedy, []string{now, afterFourWeeks, ifStillMissed}},
-		"no target":          {answer.AfterTarget, []string{now, now, forDefaultTarget, afterFourWeeks}},
-	} {
-		r := resultWithRows("plan", 2)
-		r.Plan = &plan.Plan{Kind: answer.ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Text: "Pack pods."}}}
-		r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.ChangeAndBuy, Changes: []string{"packing"}, NodesToBuy: new(4), BuyAfter: c.buyAfter}
-
-		steps := Review{r}.stepsFor(r.Answer.Brief.Ruling)
-		if got := lists.Map(steps, func(s step) string { return s.when }); !slices.Equal(got, c.want) {
-			t.Errorf("%s: the steps are due %q, want %q", name, got, c.want)
-		}
-	}
-}
-
-func TestABacktestIsNotCalledUnchecked(t *testing.T) {
-	unchecked := trustTitle(&answer.Answer{Brief: &answer.Brief{}})
-	if got := trustTitle(&answer.Answer{Brief: &answer.Brief{Check: &metrics.LogCheck{}}}); got == unchecked {
-		t.Errorf("title = %q", got)
-	}
-}
-
-func TestAPurchaseComesWithItsQuotas(t *testing.T) {
-	const raise = "Raise llm to 56."
-	ruling := answer.Ruling{Kind: answer.Buy, NodesToBuy: new(4)}
-	for name, c := range map[string]struct {
-		brief answer.Brief
-		want  string
-	}{
-		"a size":  {answer.Brief{QuotaAction: raise}, raise},
-		"a sweep": {answer.Brief{Premises: []string{ranking.QuotasGrow}}, answer.RaiseInProportion},
-	} {
-		steps := Review{{Answer: &answer.Answer{Brief: &c.brief}}}.stepsFor(ruling)
-		if !slices.ContainsFunc(steps, func(s step) bool { return strings.HasSuffix(s.what, c.want) }) {
-			t.Errorf("%s: steps = %q, want one with %q", name, steps, c.want)
-		}
-	}
-	if got := resultWithRows("plan", 2).quotaAction(); got != "" {
-		t.Errorf("without quotas, the action is %q", got)
-	}
-}
-
-func TestTheTilesCompareByTheFigureOfTheHeadline(t *testing.T) {
-	r := resultWithRows("runs", 2)
-	r.Targets = nil
-	rows := r.Answer.Brief.Rows
-	rows[0].Deciding = &answer.Figure{Title: "job delay", Value: 18000, Text: "5.0h"}
-	rows[1].Deciding = &answer.Figure{Title: "job delay", Value: 3600, Text: "1.0h"}
-
-	got := lists.Map(r.Tiles(), func(tile figure.Tile) string { return tile.Value })
-	if want := []string{"5.0h", "1.0h"}; !slices.Equal(got, want) {
-		t.Errorf("tiles = %q, want %q", got, want)
 	}
 }
 
@@ -231,7 +148,10 @@ func TestASlideAppearsOnlyIfItHasSomethingToShow(t *testing.T) {
 		"one change":               {func(*Result) {}, StepsSlide, false},
 		"two changes":              {func(r *Result) { r.Answer.Brief.Ruling.Changes = []string{"packing", "borrowing"} }, StepsSlide, true},
 		"a purchase":               {func(r *Result) { r.Answer.Brief.Ruling = buy }, StepsSlide, true},
-		"a new cluster":            {func(r *Result) { r.Answer.Brief.Ruling, r.IsNewCluster = buy, true }, StepsSlide, false},
+		"a new cluster": {func(r *Result) {
+			r.Answer.Brief.Ruling = buy
+			withReview(r, answer.Review{IsNewCluster: true})
+		}, StepsSlide, false},
 		"no decision": {func(r *Result) {
 			r.Answer.Brief.Ruling = buy
 			r.Answer.Findings = notice.Findings{notice.Doubt("stop", "The log is cut.").Weighing(notice.StopsAnswer)}
@@ -250,30 +170,6 @@ func TestALongTableKeepsTodayAndTheRecommendedRow(t *testing.T) {
 	last := mostOptions - 1
 	if len(table.Rows) != mostOptions || table.Rows[0][0] != "plan0" || !slices.Equal(table.Bold, []int{last}) {
 		t.Errorf("rows = %q with %v in bold, want %d from today's to the recommended one", table.Rows, table.Bold, mostOptions)
-	}
-}
-
-func TestTheFirstSlideHasEveryConditionAndTheAppendixAllFurtherFigures(t *testing.T) {
-	a := wordyAnswer()
-	condition := "It holds" + strings.Repeat(" and holds", 30) + "."
-	a.Brief.Sentences = append(a.Brief.Sentences, answer.Reservation.Of(condition)...)
-
-	review := Review{{Answer: a}}
-	first, notes := slideOf(review, AnswerSlide), sprint(slideOf(review, AssumptionsSlide).Table.Notes)
-	for i, sentence := range a.Screen(answer.Page).Headline[1:] {
-		isFurtherFigure := i == 1
-		if strings.Contains(first.Words+first.Foot, sentence) == isFurtherFigure || strings.Contains(notes, sentence) != isFurtherFigure {
-			t.Errorf("%q: the first slide has %q, and the appendix %s", sentence, first.Words, notes)
-		}
-	}
-}
-
-func TestChangesPrecedeAPurchaseThatTheRecommendedRowDoesWithout(t *testing.T) {
-	r := resultWithRows("sweep", 2, "borrowing")
-	r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.Buy, Policy: "gang", NodesToBuy: new(4), BuyAfter: answer.AfterChanges}
-	steps := Review{r}.stepsFor(r.Answer.Brief.Ruling)
-	if got, want := lists.Map(steps, func(s step) string { return s.when }), []string{now, afterFourWeeks, ifWaitsStay}; !slices.Equal(got, want) {
-		t.Errorf("the steps are due %q, want %q", got, want)
 	}
 }
 
@@ -335,15 +231,6 @@ func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
 	}
 }
 
-func TestAPlanSaysIfItsChangesRequeueMoreJobs(t *testing.T) {
-	for after, want := range map[float64]bool{159: true, 87: false, 1: false} {
-		r := Result{Facts: Facts{Plan: &plan.Plan{Kind: answer.MakeChanges, Requeues: &plan.Requeues{Before: 86, After: after}}}}
-		if got := r.onLosingJobs(); (got != "") != want {
-			t.Errorf("with %g requeues, the slide says %q, want a sentence: %t", after, got, want)
-		}
-	}
-}
-
 func TestTheWeeksOfAChosenPeriodKeepTheirDays(t *testing.T) {
 	r := resultWithRows("plan", 2)
 	r.LookBack.FromDay = 120
@@ -356,7 +243,9 @@ func TestNamesStayTextInMarkdown(t *testing.T) {
 	const name = `<b>|*a*[b](c) @d ^e^ {#f} --g`
 	slides := []*Slide{
 		{Title: name, Words: name, Table: &figure.Table{Header: []string{"team"}, Rows: [][]string{{name}}}},
-		{Kind: TrustSlide, Title: "Trust", Tiles: []figure.Tile{{Label: name, Value: name}}, Chart: chartWithData(name, plots.OnTeams)},
+		{Kind: AnswerSlide, Title: "Answer", Summary: &answer.Summary{
+			Points: []answer.Point{{Label: name, Text: name}}, Chart: answer.BarChart{Heading: name, Bars: []answer.Bar{{Label: name}}},
+		}},
 	}
 	pictures := Pictures(slides)
 	document := Markdown(slides, pictures, "my (charts)")
@@ -384,8 +273,8 @@ func TestAnOutgrownScheduleShowsNoPurchase(t *testing.T) {
 		r := resultWithRows("plan", 2)
 		r.Answer.Brief.Schedule = &answer.ScheduleTable{Leads: true}
 		r.Answer.Brief.Scope.Purchases = []answer.DatedPurchase{{By: "month 1", Nodes: new(33), NodesToBuy: new(8), IsOutgrown: isOutgrown}}
-		if s := r.decision(); (s.Chart == nil) != isOutgrown || (s.Tiles == nil) != isOutgrown || (s.Table != nil) != isOutgrown {
-			t.Errorf("outgrown: %t; the first slide is %+v", isOutgrown, s)
+		if s := r.evidence(); (s == nil) != isOutgrown {
+			t.Errorf("outgrown: %t; the second slide is %+v", isOutgrown, s)
 		}
 	}
 }
@@ -403,22 +292,6 @@ func TestWaitsOfZeroHaveNoPanel(t *testing.T) {
 	}
 }
 
-func TestTheSlideOfTrustHasEveryCaveatThatCouldReverseTheAnswer(t *testing.T) {
-	r := resultWithRows("plan", 2)
-	r.Answer.Brief.Check = &metrics.LogCheck{Match: "good"}
-	r.Answer.Findings = notice.Findings{notice.Warning(notice.GroupsMiss, "Settled."), notice.KindNotModelled.Note("qos", "the QOS")}
-	if s := r.trust(); s.Title != trustTitle(r.Answer) || len(s.Table.Rows) != 2 || !strings.Contains(s.Table.Rows[0][0], "QOS") {
-		t.Errorf("with lesser caveats, the slide has %q over %q", s.Title, s.Table.Rows)
-	}
-
-	grave := []string{"First.", "Second.", "Third.", "Fourth."}
-	r.Answer.Findings = append(r.Answer.Findings, notice.Each("grave", notice.MayReverse, grave...)...)
-	s := r.trust()
-	if got := lists.Map(s.Table.Rows, func(row []string) string { return row[0] }); !slices.Equal(got[:len(grave)], grave) || s.Title == trustTitle(r.Answer) {
-		t.Errorf("the slide has %q over %q, want a warning over %q", s.Title, got, grave)
-	}
-}
-
 func TestAPoorMatchOffersNoSmallerCluster(t *testing.T) {
 	for match, want := range map[string]int{"good": 3, "poor": 2} {
 		r := resultWithRows("plan", 3)
@@ -432,29 +305,20 @@ func TestAPoorMatchOffersNoSmallerCluster(t *testing.T) {
 
 func TestTheSlideOfTheGainsNamesAnOptionThatHasMoreThanTheHeadline(t *testing.T) {
 	for name, c := range map[string]struct {
-		plan    plan.Plan
+		review  answer.Review
 		isNamed bool
 		before  string
 	}{
-		"a plain purchase":   {plan.Plan{}, false, "today"},
-		"the changes may do": {plan.Plan{Findings: notice.Findings{{Code: "rests-on-correction"}}}, true, "today"},
-		"a what-if":          {plan.Plan{WhatIf: &plan.WhatIf{}}, true, "today, without the what-if"},
+		"a plain purchase":   {answer.Review{}, false, "today"},
+		"the changes may do": {answer.Review{MayWait: true}, true, "today"},
+		"a what-if":          {answer.Review{WhatIf: doubledDemand}, true, "today, without the what-if"},
 	} {
 		r := withTeams(resultWithRows("plan", 2, "borrowing"), 2)
-		r.Plan = &c.plan
-		r.Plan.Kind = answer.ChangeAndBuy
+		withReview(&r, c.review)
 		s := r.gains()
 		if before := s.Chart.Panels[0].Bars.Layers[0].Name; strings.Contains(s.Title, "plan1") != c.isNamed || before != c.before {
 			t.Errorf("%s: %q compares with %q, want %q", name, s.Title, before, c.before)
 		}
-	}
-}
-
-func TestOnlyAPolicyThatNamesARowIsExplained(t *testing.T) {
-	rows := []answer.Row{{Name: "Kueue", Policy: "gang"}, {Name: "per-pod with packing", Policy: "per-pod"}}
-	got := Result{Answer: &answer.Answer{Brief: &answer.Brief{Rows: rows}}}.termsOfPolicies()
-	if want := []term{policyTerms["per-pod"]}; !slices.Equal(got, want) {
-		t.Errorf("terms = %v, want %v", got, want)
 	}
 }
 
@@ -476,5 +340,63 @@ func TestANameIsNoEmojiInMarkdown(t *testing.T) {
 		if got := escaped(words); got != want {
 			t.Errorf("%q is written as %q, want %q", words, got, want)
 		}
+	}
+}
+
+var doubledDemand = answer.WhatIf{Changes: []string{"twice the demand"}}
+
+func withReview(r *Result, review answer.Review) {
+	r.Answer.Brief.Review = func() answer.Review { return review }
+}
+
+func codesOf(notes notice.List) []notice.Code {
+	return lists.Map(notes, func(n notice.Note) notice.Code { return n.Code })
+}
+
+func TestTheWeightiestRisksComeFirstAndTheAppendixHasTheRest(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.Answer.Brief.Check = &metrics.LogCheck{Match: "good"}
+	r.Answer.Findings = notice.Findings{
+		notice.Warning("lesser", "Lesser."), notice.Assumption("b", "Background."), notice.Warning(notice.ShortLog, "Settled."),
+		notice.Warning(notice.GroupsMiss, "Harm."), notice.Doubt("grave", "Grave."),
+	}
+	shown, others := r.risks()
+	if got, want := codesOf(shown), []notice.Code{"grave", notice.GroupsMiss, notice.ShortLog}; !slices.Equal(got, want) || !slices.Equal(codesOf(others), []notice.Code{"lesser"}) {
+		t.Errorf("risks = %q and others = %q, want %q and the lesser one", got, codesOf(others), want)
+	}
+	if s := r.trust(); s.Title != "Grave." || !slices.Equal(s.Table.Bold, []int{0}) {
+		t.Errorf("the slide has the title %q and marks %v, want the first risk", s.Title, s.Table.Bold)
+	}
+
+	r.Answer.Findings = append(r.Answer.Findings, notice.Each("more", notice.MayReverse, "First.", "Second.", "Third.")...)
+	if shown, _ := r.risks(); len(shown.OfWeight(notice.MayReverse)) != 4 {
+		t.Errorf("risks = %q, want all four that could reverse the answer", codesOf(shown))
+	}
+}
+
+func TestTheSlideOnRisksMarksTheTestThatFails(t *testing.T) {
+	for outcome, want := range map[metrics.HeldOutcome][]int{metrics.Fails: {2}, metrics.StillHolds: nil} {
+		r := resultWithRows("plan", 2, "borrowing")
+		tests := []answer.Held{
+			{Code: notice.OtherStart, Clause: "if the cluster started empty", Outcome: metrics.StillHolds},
+			{Code: notice.MoreDemand, Clause: "with 5% more demand", Outcome: outcome, Seconds: new(9000.0)},
+		}
+		r.Answer.Brief.Holds = &metrics.Holds{Decision: metrics.NodesKept, BoundSeconds: 3600, Tests: tests}
+		s := r.trust()
+		if isNamed := s.Title == r.Answer.Holds().Sentence(tests[1]); !slices.Equal(s.Table.Bold, want) || isNamed != (want != nil) || len(s.Table.Rows) != 3 {
+			t.Errorf("%s: %q marks %v of %q, want %v", outcome, s.Title, s.Table.Bold, s.Table.Rows, want)
+		}
+	}
+}
+
+func TestTheCostsOfTheTeamsAddUpToTheCostOfTheCluster(t *testing.T) {
+	r := Result{Facts: Facts{LookBack: madeUpLookBack(12, 1)}}
+	r.LookBack.Months = append(r.LookBack.Months[:12], lookback.Row{Period: "0d", Hours: 720, Team: lookback.Unused, GPUHours: 2200})
+	for i, row := range r.LookBack.Months {
+		r.LookBack.Months[i].Cost = new(2 * row.GPUHours)
+	}
+	panels := r.teams().Chart.Panels
+	if got, want := lists.Sum(panels[len(panels)-1].Bars.Layers[0].Values), 2*(7800+2200.0); got != want {
+		t.Errorf("the costs of %q add up to %g, want %g", panels[0].Bars.Categories, got, want)
 	}
 }

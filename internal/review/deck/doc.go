@@ -2,8 +2,9 @@
 // [Review.Slides]. Package plots draws the charts of the simulations, and package figure lays the slides out.
 //
 // A slide selects from the answer and the [Facts] of a [Result], and appears only if it has something to show. It never ranks or decides.
+// The words of the first slide and of the steps come from the answer, and archtest keeps this package from reading a plan or a sweep.
 //
-// Begin with deck.go, which has that list. The slides follow in their order: decision.go with figures.go and figures_plan.go,
-// options.go, gains.go, lookback.go, causes.go, steps.go and trust.go. notes.go and terms.go have the appendix, and markdown.go
+// Begin with deck.go, which has that list. The slides follow in their order: decision.go,
+// options.go with measure.go, gains.go, lookback.go with bill.go, causes.go, steps.go and trust.go. notes.go and terms.go have the appendix, and markdown.go
 // writes the slides as text that can be edited.
 package deck

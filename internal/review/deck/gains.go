@@ -9,18 +9,16 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file shows who gains and who loses by the change of an answer.
 
-// gains is nil unless the answer has several teams and a change, or if the first slide has those teams.
+// gains is nil unless the answer has several teams and a change, or if the chart of the headline has those teams.
 func (r Result) gains() *Slide {
 	teams, ruling := r.Answer.Brief.Teams, r.ruling()
 	if teams == nil || r.teamsLead() || ruling.Kind == answer.CannotTell {
@@ -36,7 +34,7 @@ func (r Result) gains() *Slide {
 
 	c := r.gainsChart()
 	s := &Slide{Kind: GainsSlide, Title: r.gainsTitle(), Chart: c, Terms: meaningsOf(p95Wait, jobDelay), Foot: r.footOf(c)}
-	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.onLosingJobs())
+	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.Answer.Review().Losses)
 	if r.teamsLackWhatIf() {
 		s.Words = plots.JoinSentences("The chart compares this option with today's cluster without the what-if, and not with the what-if alone.", s.Words)
 	}
@@ -44,7 +42,7 @@ func (r Result) gains() *Slide {
 }
 
 // teamsLackWhatIf reports whether only the second side of the teams has the what-if. A plan stores the teams of today's cluster.
-func (r Result) teamsLackWhatIf() bool { return r.Plan != nil && r.Plan.WhatIf != nil }
+func (r Result) teamsLackWhatIf() bool { return r.Answer.Review().WhatIf.Changes != nil }
 
 // teamNoun is the word for one of the teams of a simulation.
 func (r Result) teamNoun() string {
@@ -70,12 +68,14 @@ func (r Result) teamsThat(outcome answer.TeamOutcome) []answer.TeamChange {
 func (r Result) changeOfTeams() string {
 	advised := answer.AdvisedRow(r.Answer.Result().Rows, r.ruling())
 	switch {
-	case advised != nil && (r.advisedRowMayWait() || r.teamsLackWhatIf()): // the row has more than the headline recommends now
+	case advised != nil && (r.Answer.Review().MayWait && r.schedule() == nil || r.teamsLackWhatIf()): // the row has more than the headline recommends now
 		return `the option "` + advised.Name + `"`
 	case !r.Answer.Brief.Teams.IsOfWhatIf:
 		return "the recommended option"
-	case r.Effect != nil:
-		return r.Effect.Change
+	case r.Answer.Brief.Effect != nil && r.Answer.Brief.Effect.Action != "":
+		return "the moved quota"
+	case r.Answer.Brief.Effect != nil:
+		return r.Answer.Brief.Effect.Change
 	}
 	return "the what-if"
 }
@@ -136,19 +136,16 @@ func (r Result) gainsChart() *plots.Chart {
 	base := lists.Find(result.Rows, func(row *answer.Row) bool { return row.IsBase })
 	if advised := answer.AdvisedRow(result.Rows, result.Ruling); !teams.IsOfWhatIf && advised != nil {
 		after = advised.Name
-		if r.Plan == nil && base != nil {
-			before = base.Name
-		}
-		if r.Sweep != nil && base != nil {
+		if base != nil && r.Answer.Review().IsOfSweep {
 			before = "today: " + base.Name
+		} else if base != nil && base.Runs != nil { // the row of a size may have the recorded wait, unlike this chart
+			before = base.Name
 		}
 		if r.teamsLackWhatIf() {
 			before = "today, without the what-if"
 		}
-	} else if r.Effect != nil && r.Effect.InsteadOf != "" {
-		before = "with " + r.Effect.InsteadOf
-	} else if r.Effect != nil {
-		before = r.Effect.Before.Name
+	} else if effect := r.Answer.Brief.Effect; effect != nil {
+		before = effect.Before.Name
 	}
 
 	panel := func(title string, of func(answer.TeamFigures) *float64) figure.Panel {
@@ -158,7 +155,7 @@ func (r Result) gainsChart() *plots.Chart {
 			for i, seconds := range []*float64{of(c.Today), of(c.After)} {
 				words := tableprint.RoundedWait(seconds)
 				if seconds == nil && c.IsUnknown {
-					words = unknown
+					words = "unknown"
 				}
 				layers[i].Values, layers[i].Texts = append(layers[i].Values, file.Or(seconds, 0)), append(layers[i].Texts, words)
 				longest = max(longest, file.Or(seconds, 0))
@@ -171,7 +168,7 @@ func (r Result) gainsChart() *plots.Chart {
 	delays := panel("simulated job delay", func(f answer.TeamFigures) *float64 { return f.JobDelaySeconds })
 	waits.Bars.Categories = lists.Map(shown, func(c answer.TeamChange) string { return text.OneLine(c.Team) + " (" + outcomeOf(c) + ")" })
 	if target := r.p95Target(); target > 0 {
-		waits.X = plots.SecondsAxis("dashed: the target of "+plan.BoundText(target), max(waits.X.Max, target))
+		waits.X = plots.SecondsAxis("dashed: the target of "+answer.TargetInWords(target), max(waits.X.Max, target))
 		waits.Uprights = []figure.Upright{{X: target}}
 	}
 
@@ -225,7 +222,7 @@ func (r Result) onTeamsAboveTarget() string {
 		return ""
 	}
 	const format = "The target of %s covers all jobs together, and the p95 wait of %s stays above it."
-	return fmt.Sprintf(format, plan.BoundText(target), r.inWords(above))
+	return fmt.Sprintf(format, answer.TargetInWords(target), r.inWords(above))
 }
 
 // onGainBeyondLog warns if the team that gains most already waits no longer in the log than it would after the change. It may be "".
@@ -242,24 +239,4 @@ func (r Result) onGainBeyondLog() string {
 	}
 	const format = "The real gain may be smaller, because the p95 wait of %s is only %s in the log, and not the simulated %s."
 	return fmt.Sprintf(format, r.inWords(gaining[:1]), tableprint.Rounded(recorded), tableprint.Rounded(*before))
-}
-
-// onLosingJobs says what the changes of a plan cost beside the waits of its teams. It may be "".
-func (r Result) onLosingJobs() (words string) {
-	p := r.Plan
-	if p == nil || !p.MakesChanges() {
-		return ""
-	}
-	if len(p.Losers) > 0 {
-		words = "On today's nodes, the change delays these jobs: " + losersInWords(p.Losers) + "."
-	}
-	if q := p.Requeues; q != nil && q.After >= q.Before+1 && ranking.DifferByATenth(q.Before, q.After) {
-		const format = "With the change, jobs are sent back to the queue %s times on today's nodes, instead of %s."
-		words = plots.JoinSentences(words, fmt.Sprintf(format, text.Number(q.After, 0), text.Number(q.Before, 0)))
-	}
-	return words
-}
-
-func losersInWords(losers []metrics.Loser) string {
-	return text.Few(lists.Map(losers, metrics.Loser.Label), 2)
 }

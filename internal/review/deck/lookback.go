@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -135,7 +136,8 @@ func (r Result) period() *Slide {
 	use := usePanel(weeks, r.LookBack.GPUs, "other "+r.rowNoun()+"s")
 	use.X = weeksAxis(weeks, use.Stack.Edges, r.LookBack.From != "", float64(r.LookBack.FromDay)+skipped)
 	c := plots.NewChart("GPUs in use, by week", "", use)
-	s := &Slide{Kind: PeriodSlide, Title: r.periodTitle(weeks.hasStarts()), Words: cmp.Or(r.onGrowth(), onLastWeek(ofAll)), Chart: c, Foot: r.logFoot()}
+	s := &Slide{Kind: PeriodSlide, Title: r.periodTitle(weeks.hasStarts()), Chart: c, Foot: r.logFoot()}
+	s.Words = plots.JoinSentences(r.onBurst(), cmp.Or(r.onGrowth(), onLastWeek(ofAll)))
 	if waits := weeklyWaitsPanel(ofAll, use); waits != nil {
 		c.Panels[0].X.Label = ""
 		c.Panels = append(c.Panels, *waits)
@@ -161,7 +163,7 @@ func (r Result) period() *Slide {
 func (r Result) periodTitle(hasStarts bool) string {
 	back, when, verb := r.LookBack, "Over the whole period", "used"
 	if back.From != "" {
-		when = "From " + dayOf(back.From) + " to " + dayOf(back.To)
+		when = "From " + answer.DayInWords(back.From) + " to " + answer.DayInWords(back.To)
 	}
 	if !hasStarts {
 		verb = "asked for"
@@ -173,13 +175,17 @@ func (r Result) periodTitle(hasStarts bool) string {
 	return fmt.Sprintf("%s, jobs %s %s of the %s on average.", when, verb, plots.FormatPercent(back.HeldShare), tableprint.GPUs(back.GPUs))
 }
 
-// dayOf spells out a date such as 2026-10-01. It returns any other words, such as "month 2", as they are.
-func dayOf(date string) string {
-	day, isNoDate := time.Parse(time.DateOnly, date)
-	if isNoDate != nil {
-		return date
+// onBurst is "" unless the jobs of a few days had most of the waiting.
+func (r Result) onBurst() string {
+	b := r.LookBack.Burst
+	if b == nil {
+		return ""
 	}
-	return day.Format("January 2, 2006")
+	from := fmt.Sprintf("day %d", b.FromDay)
+	if b.From != "" {
+		from = answer.DayInWords(b.From)
+	}
+	return fmt.Sprintf("One burst caused most of the waiting: the jobs of the %s from %s had %s of it.", text.Count(b.Days, "day"), from, wholePercent(b.Share))
 }
 
 // onGrowth tells of a rise in the log, and of the growth that the user has stated.
@@ -291,7 +297,7 @@ func weeklyWaitsPanel(weeks history, use figure.Panel) *figure.Panel {
 			line.Texts[i] = tableprint.Rounded(mark.Y)
 		}
 	}
-	return &figure.Panel{Lines: []figure.Line{line}, X: use.X, Y: plots.SecondsAxis("p95 wait", 1.4*max(longest, 60))}
+	return &figure.Panel{Lines: []figure.Line{line}, X: use.X, Y: plots.SecondsAxis("recorded p95 wait", 1.4*max(longest, 60))}
 }
 
 // The room of the slide on the teams.
@@ -311,12 +317,13 @@ func (r Result) teams() *Slide {
 	names := months.largestTeams()
 	shown := names[:min(len(names), mostTeams, mostMonthBars/len(months))]
 
-	c := plots.NewChart("The teams, by month", "", teamPanels(months, shown, r.LookBack.Currency)...)
+	billed, bars := r.withRestOfBill(months, shown)
+	c := plots.NewChart("The teams, by month", "", teamPanels(billed, bars, r.LookBack.Currency)...)
 	if len(c.Panels) == 0 {
 		return nil
 	}
 	c.Columns = len(c.Panels)
-	c.Panels[0].Bars.Categories = shown
+	c.Panels[0].Bars.Categories = bars
 
 	foot := r.logFoot()
 	if !months.hasStarts() {
@@ -328,7 +335,8 @@ func (r Result) teams() *Slide {
 	if len(months) < len(all) {
 		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the last %d months.", len(months)))
 	}
-	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Words: onPeaks(months, r.rowNoun()), Chart: c, Foot: foot}
+	words := plots.JoinSentences(onPeaks(months, r.rowNoun()), r.onBill(billed))
+	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Words: words, Chart: c, Terms: meaningsOf(p95Wait), Foot: foot}
 }
 
 // onPeaks explains how teams can wait for quotas that they use only in part. It is "" unless some team reached its quota.
@@ -365,7 +373,7 @@ func teamPanels(months history, teams []string, currency string) (panels []figur
 	if !hasQuotas {
 		addHours()
 	}
-	add("p95 wait", figure.Axis{Scale: figure.Seconds, Format: tableprint.Duration}, func(r lookback.Row) *float64 { return r.WaitP95 }, tableprint.Rounded)
+	add("recorded p95 wait", figure.Axis{Scale: figure.Seconds, Format: tableprint.Duration}, func(r lookback.Row) *float64 { return r.WaitP95 }, tableprint.Rounded)
 	add(cost, figure.Axis{Format: plots.FormatNumber}, func(r lookback.Row) *float64 { return r.Cost }, func(v float64) string { return text.Number(v, 0) })
 	if hasQuotas {
 		addHours()
@@ -445,6 +453,6 @@ func teamsTitleOf(months history, teams []string, noun string) string {
 	case slices.ContainsFunc(slices.Concat(months...), waitedLonger): // a team that has no bar
 		return fmt.Sprintf("%s used %s, with a p95 wait of %s.", team, use, tableprint.Rounded(wait))
 	default:
-		return fmt.Sprintf("%s used %s, and had the longest p95 wait: %s.", team, use, tableprint.Rounded(wait))
+		return fmt.Sprintf("%s used %s, and had the longest recorded p95 wait: %s.", team, use, tableprint.Rounded(wait))
 	}
 }

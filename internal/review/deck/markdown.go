@@ -44,11 +44,18 @@ const pictureWidth, pictureHeight = 4.6, 3.7
 // Pictures returns a picture for each slide that has a chart.
 func Pictures(slides []*Slide) (pictures []*Picture) {
 	for i, s := range slides {
-		if s.Chart != nil {
-			c := new(s.Chart.Chart)
-			c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
-			pictures = append(pictures, &Picture{Chart: c, slide: i, kind: s.Kind})
+		var c *figure.Chart
+		switch {
+		case s.Chart != nil:
+			c = new(s.Chart.Chart)
+		case s.Summary != nil && s.Summary.Chart.Bars != nil:
+			c = &figure.Chart{Summary: summaryOf(s.Summary)}
+			c.Summary.Points = nil
+		default:
+			continue
 		}
+		c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
+		pictures = append(pictures, &Picture{Chart: c, slide: i, kind: s.Kind})
 	}
 	return pictures
 }
@@ -56,8 +63,8 @@ func Pictures(slides []*Slide) (pictures []*Picture) {
 // Markdown returns a heading for each slide with its text and its table. It links to the Pictures of the slides in a folder,
 // which must have been drawn.
 //
-// pandoc keeps a slide on one page only if all its text precedes one picture or one table. So the figures of a slide are a list, and
-// so is a table that stands under a chart.
+// pandoc keeps a slide on one page only if all its text precedes one picture or one table. It then sets that text at the left. So the notes under
+// a table stand before it.
 func Markdown(slides []*Slide, pictures []*Picture, folder string) string {
 	var blocks []string
 	say := func(words string) {
@@ -71,37 +78,33 @@ func Markdown(slides []*Slide, pictures []*Picture, folder string) string {
 			blocks = append(blocks, appendixBlocks(s)...)
 			continue
 		}
+
 		blocks = append(blocks, "# "+escaped(s.Title))
-		if s.Chart == nil && s.Tiles == nil && s.Table != nil && len(s.Table.Header) > mostColumnsBesideText {
+		if s.Table != nil && s.Table.Notes == nil && len(s.Table.Header) > mostColumnsBesideText {
 			blocks = append(blocks, wideTableBlocks(s)...)
 			continue
 		}
-		say(s.Words)
 
-		var items []string
-		for _, t := range s.Tiles {
-			item := "- " + escaped(t.Label) + ": **" + escaped(t.Value) + "**"
-			if t.Note != "" {
-				item += " (" + escaped(t.Note) + ")"
-			}
-			items = append(items, item)
+		say(s.Words)
+		var notes []figure.Note
+		about := ""
+		switch {
+		case s.Summary != nil:
+			notes, about = summaryOf(s.Summary).Points, s.Summary.Chart.Heading
+		case s.Chart != nil:
+			about = s.Chart.Title
+		case s.Table != nil:
+			notes = s.Table.Notes
 		}
-		if s.Chart != nil && s.Table != nil {
-			items = append(items, lists.Map(s.Table.Rows, func(row []string) string {
-				return "- " + escaped(plots.JoinSentences(lists.Filter(row, func(cell string) bool { return cell != tableprint.None })...))
-			})...)
-		}
-		if items != nil {
-			blocks = append(blocks, strings.Join(items, "\n"))
+		for _, n := range notes {
+			blocks = append(blocks, "**"+escaped(n.Label)+":** "+escaped(n.Text))
 		}
 		say(s.Terms)
 		say(s.Foot)
 
-		switch {
-		case s.Chart != nil:
-			at := slices.IndexFunc(pictures, func(p *Picture) bool { return p.slide == i })
-			blocks = append(blocks, fmt.Sprintf(`![](%s/%s "%s")`, url.PathEscape(folder), pictures[at].Name(), escaped(s.Chart.Title)))
-		case s.Table != nil:
+		if at := slices.IndexFunc(pictures, func(p *Picture) bool { return p.slide == i }); at >= 0 {
+			blocks = append(blocks, fmt.Sprintf(`![](%s/%s "%s")`, url.PathEscape(folder), pictures[at].Name(), escaped(about)))
+		} else if s.Table != nil {
 			blocks = append(blocks, pipeTable(s.Table))
 		}
 	}
@@ -132,45 +135,20 @@ func wideTableBlocks(s *Slide) []string {
 	return blocks
 }
 
-// appendixBlocks writes a slide of the appendix as a table of one column, since pandoc gives all columns one width, and gives a list
-// very large type. Even the type of a table is larger than in the PDF, so a long table continues on further slides.
+// appendixBlocks writes a slide of the appendix. pandoc gives all columns one width, and its type is larger than in the PDF, so a long table
+// continues on further slides.
 func appendixBlocks(s *Slide) (blocks []string) {
-	const lettersOfLine, mostLines = 110, 14
-	heading, notes := "what the answer rests on", s.Table.Notes
-	if s.Kind == TermsSlide {
-		heading = "terms"
-		notes = lists.Map(s.Table.Rows, func(row []string) figure.Note { return figure.Note{Label: row[0], Text: row[1]} })
-	} else if len(s.Table.Rows) > 0 {
-		blocks = []string{"# " + escaped(s.Title), pipeTable(s.Table)}
-	}
-	if s.Foot != "" {
-		notes = append(slices.Clip(notes), figure.Note{Label: "Input", Text: s.Foot})
-	}
-
-	cells := lists.Map(notes, func(n figure.Note) string {
-		if n.Label == "" {
-			return escaped(n.Text)
+	const lettersOfSlide, mostLines = 100, 14
+	part, lines := *s.Table, 0
+	part.Rows = nil
+	for _, row := range s.Table.Rows {
+		own := 1 + slices.Max(lists.Map(row, utf8.RuneCountInString))*len(row)/lettersOfSlide
+		if lines+own > mostLines && part.Rows != nil {
+			blocks, part.Rows, lines = append(blocks, "# "+escaped(s.Title), pipeTable(&part)), nil, 0
 		}
-		return "**" + escaped(n.Label) + ":** " + escaped(n.Text)
-	})
-	linesOf := func(cell string) int { return 1 + utf8.RuneCountInString(cell)/lettersOfLine }
-	all := 0
-	for _, cell := range cells {
-		all += linesOf(cell)
+		part.Rows, lines = append(part.Rows, row), lines+own
 	}
-	pages := max(1, (all+mostLines-1)/mostLines)
-	evenShare := (all + pages - 1) / pages // so that the last slide has more than a row
-
-	lines := mostLines
-	for _, cell := range cells {
-		own := linesOf(cell)
-		if lines+own > mostLines || lines >= evenShare {
-			blocks, lines = append(blocks, "# "+escaped(s.Title), "| "+heading+" |\n|:--|"), 0
-		}
-		blocks[len(blocks)-1] += "\n| " + cell + " |"
-		lines += own
-	}
-	return blocks
+	return append(blocks, "# "+escaped(s.Title), pipeTable(&part))
 }
 
 // pipeTable writes the rows of a table.

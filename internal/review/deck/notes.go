@@ -1,13 +1,18 @@
 package deck
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // This file has the assumptions in the appendix of a deck.
@@ -15,23 +20,52 @@ import (
 // leastPoints is the size of type down to which a table of the appendix stays on one page.
 const leastPoints = 11
 
-// assumptions has all that the answer rests on, and the sentences of its headline for which the first slide has no room.
+// assumptions has all that the answer rests on, the caveats for which the slide on risks has no room, and the figures of any tiers.
 func (r Result) assumptions() []*Slide {
-	t, a := tableOfTiers(r.Answer.ForSlides())
-	screen, parts := a.Screen(answer.Page), a.Slide(plots.PremiseCodes...)
-
-	_, _, rest := r.divideHeadline(parts)
-	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notesOfTarget(a.Brief.Target), notes("Answer", plots.JoinSentences(rest...)))
-	for _, line := range parts.Lines {
-		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
+	t := &figure.Table{Header: []string{"subject", "value", "source"}, Words: 3, IsAiry: true}
+	grounds := slices.Concat(r.groundsOfSite(), r.Answer.Grounds())
+	_, caveats := r.risks()
+	for i, caveat := range plots.WithMarksOf(nil, r.Answer, lists.Map(caveats, notice.Note.ForPage)) {
+		source := answer.FromMeasuring
+		if limitsModel(caveats[i]) || r.Answer.Assumptions.Has(caveats[i].Code) {
+			source = answer.FromGuess
+		}
+		grounds = append(grounds, answer.Ground{Subject: "Lesser caveat", Value: caveat, Source: source})
 	}
-	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, r.Answer, parts.AllCaveats)...)...)
-	t.IsAiry = t.Rows == nil
-	if t.Rows == nil && t.Notes == nil {
-		return nil
+	t.Rows = lists.Map(lists.Distinct(grounds), func(g answer.Ground) []string { return []string{g.Subject, g.Value, string(g.Source)} })
+	slides := paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: what the answer rests on", Table: t, Foot: r.Answer.Brief.Subject})
+
+	if g := r.Answer.Brief.Tiers.Table(r.Answer.Brief.Check); g.Rows != nil {
+		tiers := &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, IsAiry: true}
+		slides = append(slides, paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: the waits of each priority", Table: tiers})...)
+	}
+	return slides
+}
+
+// groundsOfSite has the jobs, and what the look back knows of the cluster.
+func (r Result) groundsOfSite() []answer.Ground {
+	grounds := []answer.Ground{{Subject: "Jobs", Value: "They come from a scenario, and not from a log.", Source: answer.FromGuess}}
+	if log := r.Log; log != nil {
+		jobs := fmt.Sprintf("There are %s over %s, from %s.", text.Count(log.Jobs-log.Added, "job"), ranking.LengthInWords(log.Seconds), text.OneLine(log.Name))
+		grounds[0].Value, grounds[0].Source = jobs, answer.FromLog
+	}
+	if r.LookBack == nil {
+		return grounds
 	}
 
-	return paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: what the answer rests on", Table: &t, Foot: screen.Subject})
+	inferred := notice.List(r.Answer.Findings).Only(notice.ChangeInPlace).Facts().Inferred()
+	if r.LookBack.GPUs > 0 && inferred.Hosts == "" {
+		grounds = append(grounds, answer.Ground{Subject: "Cluster", Value: "It has " + tableprint.GPUs(r.LookBack.GPUs) + " today.", Source: answer.FromUser})
+	}
+	withQuota := lists.Filter(r.LookBack.Months, func(row lookback.Row) bool { return row.QuotaGPUs != nil })
+	quotas := lists.Distinct(lists.Map(withQuota, func(row lookback.Row) string { return text.OneLine(row.Team) + " " + text.Trimmed(*row.QuotaGPUs, 1) }))
+	if len(quotas) > 1 && inferred.Quotas == "" {
+		grounds = append(grounds, answer.Ground{Subject: "Quotas", Value: "The teams have these GPUs: " + text.Few(quotas, mostTeams) + ".", Source: answer.FromUser})
+	}
+	if price := r.price(); price != "" {
+		grounds = append(grounds, answer.Ground{Subject: "Price", Value: "A GPU-hour costs " + price + ".", Source: answer.FromUser})
+	}
+	return grounds
 }
 
 // paginated divides a slide whose table is too long for one page.
@@ -41,36 +75,4 @@ func paginated(s *Slide) []*Slide {
 		part.Table = page.Table
 		return &part
 	})
-}
-
-// tableOfTiers takes the place of that line, whose many figures nobody finds in a paragraph. rest is the answer without the
-// line, unless the table has no rows.
-func tableOfTiers(a *answer.Answer) (t figure.Table, rest *answer.Answer) {
-	g := a.Brief.Tiers.Table(a.Brief.Check)
-	if g.Rows == nil {
-		return figure.Table{}, a
-	}
-
-	rest = new(*a)
-	rest.Brief = new(*a.Brief)
-	rest.Brief.Tiers = answer.Tiers{}
-	return figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words}, rest
-}
-
-func notesOfTarget(t answer.Target) []figure.Note {
-	if t.Bounds == "" {
-		return nil
-	}
-	return notes(t.Label, text.Sentence(t.Bounds))
-}
-
-// notes gives the label to the first of some paragraphs that is not "".
-func notes(label string, paragraphs ...string) (all []figure.Note) {
-	for _, paragraph := range paragraphs {
-		if paragraph = plots.JoinSentences(paragraph); paragraph != "" {
-			all = append(all, figure.Note{Label: label, Text: paragraph})
-			label = ""
-		}
-	}
-	return all
 }

@@ -1,10 +1,11 @@
 package deck
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -15,15 +16,18 @@ func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
 
 	pages := Result{Answer: a}.assumptions()
 	last := pages[len(pages)-1].Table
-	if notes := sprint(last.Notes); len(last.Rows) != 1 || strings.Contains(notes, "2.0h") {
-		t.Errorf("page %d has the rows %q and the notes %s, want the wait in one row alone", len(pages), last.Rows, notes)
+	if grounds := sprint(pages[0].Table.Rows); len(last.Rows) != 1 || strings.Contains(grounds, "2.0h") {
+		t.Errorf("page %d has the rows %q after %s, want the wait in one row alone", len(pages), last.Rows, grounds)
 	}
 }
 
-func TestTheLastPageKeepsTheDoubtOnPacking(t *testing.T) {
-	a, doubt := wordyAnswer(), notice.Doubt(notice.MayPack, "Pods may be packed.")
-	a.Findings = notice.Findings{doubt}
-	if notes := sprint(Result{Answer: a}.assumptions()[0].Table.Notes); !strings.Contains(notes, doubt.Text) {
-		t.Errorf("the last page has the notes %s, want %q among them", notes, doubt.Text)
+func TestTheAppendixHasTheSourceOfEachGround(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.Log = &metrics.Log{Name: "jobs.csv", Jobs: 9}
+	r.Answer.Brief.Target = answer.Target{Label: answer.DefaultTarget, Bounds: "the p95 wait must be at most 1h"}
+	r.Answer.Brief.Check = &metrics.LogCheck{Match: "good"}
+	got := lists.Map(r.assumptions()[0].Table.Rows, func(row []string) answer.Source { return answer.Source(row[2]) })
+	if want := []answer.Source{answer.FromLog, answer.FromUser, answer.FromGuess, answer.FromMeasuring}; !slices.Equal(got, want) {
+		t.Errorf("the sources of the jobs, the cluster, the target and the match are %q, want %q", got, want)
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // mostOptions is the number of rows that a slide has room for.
@@ -38,16 +37,16 @@ func tableOf(table answer.BriefTable) *figure.Table {
 	return &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended, IsAiry: true}
 }
 
-// options has the table of the answer. It is nil if there is nothing to compare, or if the first slide has all that the table has.
-func (all Review) options(first *Slide) *Slide {
+// options has the table of the answer. It is nil if there is nothing to compare, or if the chart of the headline has all that the table has.
+func (all Review) options() *Slide {
 	lead := all[0]
-	table, further := lead.briefTable(), all.furtherRows()
-	if lead.matchesPoorly() && lead.Sweep == nil { // the user of a sweep has asked for each of its sizes
+	table, further, chart, isOfSweep := lead.briefTable(), all.furtherRows(), lead.FirstChart(), lead.Answer.Review().IsOfSweep
+	if lead.matchesPoorly() && !isOfSweep { // the user of a sweep has asked for each of its sizes
 		table.Rows = lead.withoutFewerNodes(table.Rows)
 	}
 	hasCosts := table.Has(answer.CostColumn) || table.Has(answer.ChanceColumn)
-	isShown := first.Chart == nil || first.Chart.HasEveryRow && !hasCosts
-	if len(table.Rows) == 0 || len(table.Rows)+len(further) < 2 || isShown && further == nil {
+	isShown := chart != nil && (chart.HasEveryRow && !hasCosts || len(table.Rows) < 2)
+	if len(table.Rows) == 0 || isShown && further == nil {
 		return nil
 	}
 
@@ -58,7 +57,7 @@ func (all Review) options(first *Slide) *Slide {
 			table.Rows, left = slices.Delete(table.Rows, i, i+1), left-1
 		}
 	}
-	if lead.Sweep != nil {
+	if isOfSweep {
 		omitted += lead.Answer.Brief.OmittedRows
 	}
 	if omitted > 0 {
@@ -72,7 +71,7 @@ func (all Review) options(first *Slide) *Slide {
 		s.Table = turned(s.Table)
 	}
 
-	legend := lists.Filter(lead.Answer.ForSlides().Screen(answer.Page).Terms, func(term answer.Sentence) bool { return !term.IsDetail })
+	legend := lists.Filter(lead.Answer.ForSlides().Screen(answer.Page).Terms, func(term answer.Sentence) bool { return !term.IsDetail && (!term.IsBackground || term.Of != "") })
 	var words, terms []string
 	for _, entry := range legend {
 		if entry.Opens && lead.ruling().Kind == answer.Effect { // it says what the what-if changes
@@ -82,9 +81,11 @@ func (all Review) options(first *Slide) *Slide {
 		}
 	}
 	s.Terms = plots.JoinSentences(lists.Distinct(terms)...)
-	s.Words = plots.JoinSentences(append(words, lead.Answer.Brief.Target.String(), lead.Answer.ForSlides().Slide().Mismatch)...)
+	s.Words = plots.JoinSentences(append(words, lead.Answer.Brief.Target.String())...)
 	if lead.matchesPoorly() {
-		s.Words = plots.JoinSentences(s.Words, doNotResize)
+		s.Words = plots.JoinSentences(s.Words, unsureFigures, doNotResize)
+	} else {
+		s.Words = plots.JoinSentences(s.Words, lead.Answer.ForSlides().Slide().Mismatch)
 	}
 	if lead.Answer.Brief.Schedule != nil {
 		s.Words = plots.JoinSentences(s.Words, "These options are for today's demand, without growth.")
@@ -143,7 +144,7 @@ func (r Result) inColumnsOf(table answer.BriefTable, row answer.Row) answer.Row 
 		answer.WaitColumn:      measure{of: expectedWaitOf}.text(row),
 		answer.WorkDelayColumn: measure{of: workDelayOf}.text(row),
 		answer.ChanceColumn:    row.ChanceText,
-		answer.CostColumn:      answer.CostCell(row.AddedCost, r.Currency).Text,
+		answer.CostColumn:      answer.CostCell(row.AddedCost, r.Answer.Review().Currency).Text,
 	}
 	if row.Nodes > 0 {
 		cells[size.Nodes] = strconv.Itoa(row.Nodes)
@@ -168,7 +169,7 @@ func addColumn(t *figure.Table, heading string, cells []string) {
 
 // optionsTitle says what the recommended row gives.
 func (r Result) optionsTitle() string {
-	result := r.Answer.Result()
+	result, review, effect := r.Answer.Result(), r.Answer.Review(), r.Answer.Brief.Effect
 	m := r.measure(result.Rows)
 	ofKind := func(kind answer.RowKind) *answer.Row {
 		return lists.Find(result.Rows, func(row *answer.Row) bool { return row.Kind == kind })
@@ -177,50 +178,53 @@ func (r Result) optionsTitle() string {
 	advised, buying, changed := answer.AdvisedRow(result.Rows, result.Ruling), ofKind(answer.PurchaseRow), ofKind(answer.RecommendedRow)
 
 	switch {
-	case result.Ruling.Kind == answer.Effect && r.Effect != nil:
+	case result.Ruling.Kind == answer.Effect && effect != nil:
 		const format = "For all jobs together, the work delay is %s with the what-if, and %s without it."
-		return fmt.Sprintf(format, r.Effect.After.DelayText(), r.Effect.Before.DelayText())
+		return fmt.Sprintf(format, effect.After.DelayText, effect.Before.DelayText)
 	case r.causeLeads():
 		return "These options were simulated, but find the cause of the waiting before you choose one."
 	case result.Ruling.Kind == answer.CannotTell:
 		return "These options were simulated, but the log supports none of them yet."
-	case r.IsNewCluster && hasSaferSize(result.Ruling):
+	case review.IsNewCluster && result.Ruling.HasSaferSize():
 		const format = "The simulated jobs need %s, and headroom brings that to %d."
 		return fmt.Sprintf(format, text.Count(*result.Ruling.Nodes, "node"), *result.Ruling.NodesWithHeadroom)
 	case advised == nil || m.of(*advised) == nil || r.schedule() != nil || r.hasEarlierStep():
 		return "The answer rests on these figures."
-	case r.advisedRowMayWait() && changed != nil:
+	case review.MayWait && changed != nil:
 		const format = "Other settings alone give a %s of %s. With them, %s meet the target."
 		return fmt.Sprintf(format, m.title, m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget():
 		return fmt.Sprintf("The default target takes %s, and a looser target may take fewer.", text.Count(advised.Nodes, "node"))
 	case advised.IsBase && !advised.IsRival:
-		return fmt.Sprintf("No change is recommended. The %s stays at %s.", m.title, m.text(*advised))
+		return fmt.Sprintf("No change is recommended. Over the whole period, the %s is %s.", m.title, m.text(*advised))
 	case base == nil || advised.IsBase || m.of(*base) == nil:
 		return fmt.Sprintf("With the recommended option, the %s is %s.", m.title, m.text(*advised))
-	case r.Plan != nil && buying != nil && !buying.Advised && advised.Nodes == base.Nodes:
+	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes:
 		purchase := text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes")
 		if buying.AddedCost != nil {
-			purchase += ", for " + tableprint.Money(*buying.AddedCost, r.Currency) + " a month"
+			purchase += ", for " + tableprint.Money(*buying.AddedCost, review.Currency) + " a month"
 		}
-		return fmt.Sprintf("With %s, today's nodes meet the target. Without the changes, you would need %s.", r.Plan.ChangeName(), purchase)
+		return fmt.Sprintf("With %s, today's nodes meet the target. Otherwise you would need %s.", advised.Name, purchase)
 	}
 
 	// The gain of a plan for a what-if is over that what-if, and today's wait may be far shorter than both.
-	if whatIf := ofKind(answer.WhatIfRow); r.Plan != nil && whatIf != nil && !whatIf.Advised {
+	if whatIf := ofKind(answer.WhatIfRow); whatIf != nil && !whatIf.Advised {
 		base = whatIf
+	}
+	if result.Ruling.HasSaferSize() && result.Ruling.NodesToBuy != nil {
+		return fmt.Sprintf("The target takes %s, and %d are safer.", text.Count(*result.Ruling.Nodes, "node"), *result.Ruling.NodesWithHeadroom)
 	}
 	return fmt.Sprintf("With the recommended option, the %s is %s, instead of %s.", m.title, m.text(*advised), m.text(*base))
 }
 
-// sideEffects has the idle GPU-hours, the slowdown and the requeues of a grid. It is nil if the first slide has them, or if they do not differ.
+// sideEffects has the idle GPU-hours, the slowdown and the requeues of a grid. It is nil if the chart of the headline has them, or if they do not differ.
 func (r Result) sideEffects() *Slide {
-	c := r.chartOn(plots.OnSideEffects)
-	if c == nil || c.LacksFinding && r.Sweep.WithRole(sweep.NetworkRole) == nil {
+	c, hasNetworks := r.chartOn(plots.OnSideEffects), r.Answer.Review().HasNetworks
+	if c == nil || c.LacksFinding && !hasNetworks {
 		return nil
 	}
 	s := &Slide{Kind: SideEffectsSlide, Title: c.Finding(), Chart: c, Foot: r.footOf(c)}
-	if r.Sweep.WithRole(sweep.NetworkRole) != nil { // the chart has the slowdown, and its finding may be on another figure
+	if hasNetworks { // the chart has the slowdown, and its finding may be on another figure
 		s.Title, s.Terms = c.Title, meaningsOf(slowdown, uplinks)
 	}
 	return s

@@ -2,7 +2,6 @@ package deck
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -12,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
-	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file explains the words of the slides to a reader who runs no cluster.
@@ -30,7 +29,7 @@ var (
 	gang      = term{"incomplete gang", "An incomplete gang is a job that holds some of its GPUs, and waits for the others."}
 	replay    = term{"replay", "A replay simulates the jobs of the log again. Several replays differ slightly, and the figures are their means."}
 	quota     = term{"quota", "A quota is the number of GPUs that a team may use at one time."}
-	headroom  = term{"headroom", "Headroom is a share of further nodes, for a month that is busier than expected."}
+	headroom  = term{"headroom", "Headroom is a share of further nodes beyond the minimum, for a month that is busier than expected."}
 	chance    = term{"chance", "The chance says how often a future month would meet the target. It comes from public logs of other clusters."}
 	corrected = term{"corrected wait", "A corrected wait is the wait of the log, scaled by the simulated change."}
 	uplinks   = term{"uplinks", "Uplinks join the racks. At 4:1, they carry a quarter of the traffic that a rack's nodes can send."}
@@ -46,32 +45,32 @@ var changeTerms = map[string]term{
 	levers.GangAdmission: {"gang admission", "With gang admission, a job starts only when there are GPUs for all of it."},
 }
 
-// policyTerms explain the labels that name no scheduler.
-var policyTerms = map[string]term{
-	"per-pod":       {"per-pod", "The policy per-pod is kube-scheduler alone, which starts the parts of a job one by one."},
-	"gang":          {"gang", "The policy gang is Kueue, which admits a job as a whole."},
-	"gang-topology": {"gang-topology", "The policy gang-topology is Kueue, and keeps each job in few racks."},
+func meaningsOf(terms ...term) string {
+	return plots.JoinSentences(lists.Map(lists.Distinct(terms), func(t term) string { return t.meaning })...)
 }
 
-// termsOfPolicies explains the policies that an answer compares, if their rows have those labels as names.
-func (r Result) termsOfPolicies() (terms []term) {
-	compared := lists.Distinct(lists.Map(r.briefRows(), func(row answer.Row) string { return row.Policy }))
+// schedulerTerms explain the schedulers that most comparisons have.
+var schedulerTerms = map[string]term{
+	"per-pod":       {"kube-scheduler", "kube-scheduler is the scheduler of Kubernetes, which starts the parts of a job one by one."},
+	"gang":          {"Kueue", "Kueue is an add-on to Kubernetes, which admits a job only as a whole."},
+	"gang-topology": changeTerms[levers.Topology],
+}
+
+// termsOfSchedulers explains those that an answer compares. It leaves out the schedulers about which nobody has asked.
+func (r Result) termsOfSchedulers() (terms []term) {
+	rows := lists.Filter(r.Answer.Brief.Rows, func(row answer.Row) bool { return row.Kind != answer.OtherSchedulerRow && row.Kind != answer.StepRow })
+	compared := lists.Distinct(lists.Map(rows, func(row answer.Row) string { return row.Policy }))
 	for _, label := range []string{"per-pod", "gang", "gang-topology"} {
-		isNamed := func(row answer.Row) bool { return row.Policy == label && strings.Contains(row.Name, label) }
-		if len(compared) > 1 && slices.ContainsFunc(r.briefRows(), isNamed) && r.Plan == nil {
-			terms = append(terms, policyTerms[label])
+		if len(compared) > 1 && slices.Contains(compared, label) {
+			terms = append(terms, schedulerTerms[label])
 		}
 	}
 	return terms
 }
 
-// briefRows leaves out the schedulers about which nobody has asked.
-func (r Result) briefRows() []answer.Row {
-	return lists.Filter(r.Answer.Brief.Rows, func(row answer.Row) bool { return row.Kind != answer.OtherSchedulerRow && row.Kind != answer.StepRow })
-}
-
-func meaningsOf(terms ...term) string {
-	return plots.JoinSentences(lists.Map(lists.Distinct(terms), func(t term) string { return t.meaning })...)
+// meaningOfMetric is "" for a metric whose title explains itself.
+func meaningOfMetric(metric string) string {
+	return map[string]term{record.MetricOf("p95"): p95Wait, metrics.WorkDelay: workDelay, metrics.JobDelay: jobDelay}[metric].meaning
 }
 
 // termsOfChanges explains the changes that the headline asks for.
@@ -89,12 +88,12 @@ func (r Result) termsOfChanges() (terms []term) {
 func (r Result) leadingTerms() []term {
 	switch rows := r.Answer.Result().Rows; {
 	case r.teamsLead():
-		return []term{p95Wait, jobDelay, workDelay}
+		return []term{p95Wait, jobDelay}
 	case r.ruling().Kind == answer.Effect:
 		return []term{p95Wait, workDelay}
 	case r.causeLeads(), r.p95Target() > 0:
 		return []term{p95Wait}
-	case r.Sweep != nil && !r.Sweep.ChoiceLeads() && r.Sweep.Leading() != sweep.WorkDelay:
+	case r.Answer.Review().Metric == record.MetricOf("p95"):
 		return []term{p95Wait}
 	case r.target() != nil && r.target().Metric == metrics.WorkDelay:
 		return []term{workDelay}
@@ -106,10 +105,10 @@ func (r Result) leadingTerms() []term {
 	return []term{workDelay}
 }
 
-// termsOfFirst explains what a reader needs for the first slide alone.
-func (r Result) termsOfFirst(s *Slide) string {
-	terms := slices.Concat(r.termsOfPolicies(), r.termsOfChanges(), r.leadingTerms())
-	if s.Chart != nil && slices.Contains(s.Chart.SideEffects, ranking.Slowdown) { // the other side effects explain themselves
+// termsOfEvidence explains what a reader needs for the chart of the headline.
+func (r Result) termsOfEvidence(c *plots.Chart) string {
+	terms := slices.Concat(r.termsOfChanges(), r.leadingTerms())
+	if slices.Contains(c.SideEffects, ranking.Slowdown) { // the other side effects explain themselves
 		terms = append(terms, slowdown)
 	}
 	return meaningsOf(terms...)
@@ -120,10 +119,10 @@ func (r Result) terms(slides []*Slide) []*Slide {
 	has := func(kind Kind) bool {
 		return slices.ContainsFunc(slides, func(s *Slide) bool { return s.Kind == kind })
 	}
-	b, ruling := r.Answer.Brief, r.ruling()
+	b, ruling, review := r.Answer.Brief, r.ruling(), r.Answer.Review()
 	table := r.briefTable()
 
-	terms := slices.Concat(r.termsOfPolicies(), r.termsOfChanges(), r.leadingTerms())
+	terms := slices.Concat(r.termsOfSchedulers(), r.termsOfChanges(), r.leadingTerms())
 	for _, row := range b.Rows {
 		for _, change := range row.Changes {
 			if t, isKnown := changeTerms[change]; isKnown {
@@ -136,14 +135,14 @@ func (r Result) terms(slides []*Slide) []*Slide {
 		isUsed bool
 	}{
 		{p95Wait, true},
-		{corrected, b.Check != nil && (r.Targets != nil || r.Sweep != nil && r.Sweep.Leading().IsReal)},
+		{corrected, b.Check != nil && (r.Targets != nil || review.Metric == record.MetricOf("p95"))},
 		{workDelay, table.Has(answer.WorkDelayColumn)},
 		{jobDelay, has(GainsSlide)},
 		{idleHours, table.Has(answer.IdleColumn)},
 		{gang, table.Has(answer.HeldColumn)},
 		{slowdown, table.Has(answer.SlowdownColumn)},
 		{requeues, table.Has(answer.RequeuesColumn)},
-		{uplinks, r.Sweep != nil && r.Sweep.WithRole(sweep.NetworkRole) != nil},
+		{uplinks, review.HasNetworks},
 		{quota, r.LookBack != nil && slices.ContainsFunc(r.LookBack.Months, func(row lookback.Row) bool { return row.QuotaGPUs != nil })},
 		{headroom, ruling.NodesWithHeadroom != nil},
 		{chance, ruling.Chance != nil || table.Has(answer.ChanceColumn)},

@@ -12,48 +12,152 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// The slide has every caveat that could reverse the answer. Lesser ones fill it up to mostDoubts, and always have room for
-// leastLesserDoubts. With more than mostDoubtsUnderChart, it has no room for the chart.
-const mostDoubts, leastLesserDoubts, mostDoubtsUnderChart = 3, 2, 5
+// The slide has every caveat that could reverse the answer. Lesser ones fill it up to mostDoubts, and always have room for leastLesserDoubts.
+const mostDoubts, leastLesserDoubts = 3, 2
 
-const doNotResize = "Do not buy or give up nodes on these waits alone."
+const (
+	doNotResize   = "Do not buy or give up nodes on these waits alone."
+	unsureFigures = "The simulation does not reproduce the recorded waits well, so the simulated figures are unsure."
+)
 
-// trust sets the replay against the log, above the weightiest caveats.
+// The codes of the caveats that only a deck has.
+const (
+	madeUpJobs  notice.Code = "made-up-jobs"
+	ofHeadline  notice.Code = "of-headline"
+	statedRates notice.Code = "stated-rates"
+)
+
+// trust has the tests of the decision, and under them the weightiest caveats. Its title names the worst of all those, which is also
+// marked. It is nil if there are neither.
 func (r Result) trust() *Slide {
-	doubts, check := r.doubts(), r.Answer.Brief.Check
-	s := &Slide{Kind: TrustSlide, Title: trustTitle(r.Answer), Chart: r.matchChart(), Foot: r.subject()}
-	isGraded := check != nil && check.Match != ""
-	if !isGraded && plots.UncheckedWaits(r.Answer) != nil {
-		s.Words = "The waits and the delays of this deck are simulated, and gangplan had no real waits to compare them with."
-		doubts = slices.Insert(doubts.Without(notice.NoRecord), 0, r.whyUnchecked())
-	}
-	s.Table = doubtsTable(r.Answer, doubts)
-	if s.Table != nil && len(s.Table.Rows) > mostDoubtsUnderChart {
-		s.Chart = nil
-	}
-
-	if s.Chart != nil {
-		const meaning = "A replay simulates the logged jobs on today's cluster."
-		s.Words, s.Foot = plots.JoinSentences(meaning, r.onPeriod()), r.footOf(s.Chart)
-	}
-	switch warning := warningTitle(doubts); {
-	case r.matchesPoorly():
-		s.Words = plots.JoinSentences(doNotResize, s.Words)
-	case isGraded && warning != "": // a good match must not reassure against these caveats
-		s.Title, s.Words = warning, plots.JoinSentences(s.Words, s.Title)
-	case s.Chart != nil:
-		s.Words = plots.JoinSentences(s.Words, "The closer the replay comes to the log, the more you can trust its other figures.")
-	}
-	if s.Chart == nil && s.Table == nil {
+	holds := r.Answer.Holds()
+	risks, _ := r.risks()
+	if len(holds.Tests) == 0 && len(risks) == 0 {
 		return nil
 	}
+
+	s := &Slide{Kind: TrustSlide, Foot: r.subject()}
+	caveats := plots.WithMarksOf(nil, r.Answer, lists.Map(risks, notice.Note.ForPage))
+	if len(holds.Tests) == 0 {
+		s.Title = riskTitle(risks[0], caveats[0])
+		s.Table = &figure.Table{Header: []string{"risk"}, Words: 2, IsAiry: true, Bold: []int{0}}
+		s.Table.Rows = lists.Map(caveats, func(caveat string) []string { return []string{caveat} })
+		addColumn(s.Table, "what would settle it", lists.Map(risks, func(n notice.Note) string { return cmp.Or(settlementOf(n), tableprint.None) }))
+		return s
+	}
+
+	holds = withSchedulerNames(holds)
+	g := holds.Grid()
+	g.Rows[0][0] = "as it stands"
+	if holds.LacksGrowth {
+		s.Words = "The tests are for the fewest nodes that today's demand needs, without growth."
+	}
+	s.Table, s.Terms = &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, IsAiry: true}, meaningOfMetric(holds.Metric)
+	if slices.ContainsFunc(holds.Tests, func(t answer.Held) bool { return t.Replays == 1 }) {
+		s.Terms = plots.JoinSentences(s.Terms, "Some tests rest on a single run, so their figures can differ slightly from the other slides.")
+	}
+	label := "Also"
+	switch worst := holds.Worst(); {
+	case worst >= 0 && (len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline()):
+		s.Title, s.Table.Bold = holds.Sentence(holds.Tests[worst]), []int{1 + worst}
+		if holds.Tests[worst].Code == notice.LastWeeks { // its sentence continues the headline
+			s.Title = "The target was met over the whole period, but not in the last four weeks."
+		}
+	case len(risks) > 0:
+		s.Title, label = riskTitle(risks[0], caveats[0]), "Main risk"
+	default:
+		s.Title = "No test overturns the answer."
+	}
+	for i, n := range risks {
+		s.Table.Notes = append(s.Table.Notes, figure.Note{Label: label, Text: plots.JoinSentences(caveats[i], settlementOf(n))})
+		label = "Also"
+	}
 	return s
+}
+
+// withSchedulerNames says Kueue where the stored tests have the label that the user typed.
+func withSchedulerNames(holds answer.Holds) answer.Holds {
+	holds.Names = slices.Clone(holds.Names)
+	for i, label := range holds.Policies[:min(len(holds.Policies), len(holds.Names))] {
+		switch holds.Names[i] {
+		case label:
+			holds.Names[i] = ranking.SchedulerOf(label)
+		case ranking.WithPacking(label):
+			holds.Names[i] = ranking.WithPacking(ranking.SchedulerOf(label))
+		}
+	}
+	return holds
+}
+
+// riskTitle is the first sentence of the worst caveat, unless that is too long for a title.
+func riskTitle(n notice.Note, caveat string) string {
+	const mostLetters = 150
+	switch first := answer.SentencesOf(caveat); {
+	case riskTitles[n.Code] != "":
+		return riskTitles[n.Code]
+	case len(first) > 0 && len(first[0]) <= mostLetters:
+		return first[0]
+	case n.Weight == notice.StopsAnswer:
+		return "There is no answer until you settle the first risk."
+	}
+	return "The first risk below weighs most."
+}
+
+// riskTitles take the place of the caveats whose first sentence names no risk.
+var riskTitles = map[notice.Code]string{
+	notice.LogExceedsCluster: "The log does not fit this cluster, so the simulation confirms nothing.",
+	notice.ChangeInPlace:     "Some settings were inferred from the log, and the answer may change if they are wrong.",
+	statedRates:              "If demand grows faster than assumed, the schedule buys too few nodes.",
+	notice.GuessedModels:     "The jobs' network traffic is a guess, so the network may matter more or less than shown.",
+	notice.MayPack:           "If the scheduler already packs its jobs, today's figures are too high.",
+}
+
+// risks returns the caveats for the slide, the weightiest first, and the others for the appendix. Of equal weight, those come first that
+// are about the model of the cluster, then those on jobs that suffer, and then those that a reader can settle.
+func (r Result) risks() (shown, others notice.List) {
+	doubts, check := r.doubts(), r.Answer.Brief.Check
+	if isGraded := check != nil && check.Match != ""; !isGraded && plots.UncheckedWaits(r.Answer) != nil {
+		doubts = slices.Insert(doubts.Without(notice.NoRecord), 0, r.whyUnchecked())
+	}
+	if r.matchesPoorly() {
+		doubts = slices.Insert(doubts, 0, notice.Doubt(notice.PoorMatch, "%s", plots.JoinSentences(matchTitle(check), doNotResize)))
+	}
+	if r.schedule() != nil && !r.isOutgrown() {
+		doubts.Add(notice.Doubt(statedRates, "The rate of growth is an assumption, and is not taken from the log. Demand may grow faster or slower."))
+	}
+	for _, sentence := range r.Answer.Summary().Limits {
+		doubts.Add(notice.Doubt(ofHeadline, "%s", sentence))
+	}
+
+	rank := func(n notice.Note) int {
+		return slices.Index([]bool{n.Code == notice.LogExceedsCluster, limitsModel(n), isHarm(n), settlementOf(n) != "", true}, true)
+	}
+	slices.SortStableFunc(doubts, func(a, b notice.Note) int {
+		return cmp.Or(cmp.Compare(b.Weight, a.Weight), cmp.Compare(rank(a), rank(b)))
+	})
+	grave := len(doubts.Where(notice.Note.InHeadline))
+	shown = doubts[:min(len(doubts), max(mostDoubts, grave+leastLesserDoubts))]
+
+	holds := r.Answer.Holds()
+	others = r.Answer.ForSlides().Doubts().Where(func(n notice.Note) bool { return !shown.Contains(n) && holds.Test(n.Code) == nil })
+	return shown, others
+}
+
+// match sets the simulation against the log. It is nil without a chart.
+func (r Result) match() *Slide {
+	c := r.matchChart()
+	if c == nil {
+		return nil
+	}
+	words := plots.JoinSentences("The closer the simulation of today's cluster comes to the log, the more you can trust its other figures.", r.onPeriod())
+	return &Slide{Kind: MatchSlide, Title: matchTitle(r.Answer.Brief.Check), Words: words, Chart: c, Terms: meaningsOf(p95Wait), Foot: r.footOf(c)}
 }
 
 func (r Result) matchesPoorly() bool {
@@ -64,10 +168,10 @@ func (r Result) matchesPoorly() bool {
 // doubts returns the caveats that the slide may have, the weightiest first. The appendix has the lesser ones on other rows, and those
 // that nothing would settle.
 func (r Result) doubts() notice.List {
-	a, policy := r.Answer.ForSlides(), r.ruling().Policy
+	a, policy, holds := r.Answer.ForSlides(), r.ruling().Policy, r.Answer.Holds()
 	doubts := a.Doubts().Where(func(n notice.Note) bool {
 		isOfAnswer := policy == "" || len(n.Policies) == 0 || slices.Contains(n.Policies, policy)
-		return n.InHeadline() || isOfAnswer && (limitsModel(n) || settlementOf(n) != "")
+		return holds.Test(n.Code) == nil && (n.InHeadline() || isOfAnswer && (limitsModel(n) || settlementOf(n) != ""))
 	})
 	if r.ruling().Kind == answer.CannotTell { // these are about a size, which the answer does not name
 		doubts = doubts.Without(notice.GroupsMiss, notice.FitsLoggedJobs)
@@ -81,30 +185,16 @@ func (r Result) doubts() notice.List {
 	}
 	inferred := lists.Find(a.Slide().Lines, func(l *answer.Line) bool { return l.Label == "Inferred" })
 	if inferred != nil && slices.ContainsFunc(findings.Only(notice.ChangeInPlace), notice.Note.InHeadline) {
-		doubts.Add(notice.Doubt(notice.ChangeInPlace, "%s", inferred.Text))
+		doubts.Add(notice.Warning(notice.ChangeInPlace, "%s That is only inferred from the log.", inferred.Text))
 	}
 	return doubts
 }
 
+func isHarm(n notice.Note) bool { return n.Code == notice.GroupsMiss || n.Code == notice.GroupsLose }
+
 // limitsModel reports whether a note says that the simulated cluster differs from the real one.
 func limitsModel(n notice.Note) bool {
 	return n.FailsStrict() || slices.Contains([]notice.Code{notice.EquallyFast, notice.QueuesPooled, notice.RulesLeftOut}, n.Code)
-}
-
-// warningTitle is "" unless some doubts stop the answer or could reverse it.
-func warningTitle(doubts notice.List) string {
-	grave := doubts.Where(notice.Note.InHeadline)
-	switch {
-	case len(grave) == 0:
-		return ""
-	case grave.Has(notice.LogExceedsCluster):
-		return "The log does not fit this cluster, so the replay confirms nothing."
-	case len(grave.OfWeight(notice.StopsAnswer)) > 0:
-		return "There is no answer until you settle the first caveat."
-	case len(grave) == 1:
-		return "The first caveat below could reverse the answer."
-	}
-	return fmt.Sprintf("The first %d caveats below could reverse the answer.", len(grave))
 }
 
 // hardlyWaits reports whether the wait by which a slide compares the replay with the log is zero in both. It accepts nil.
@@ -132,8 +222,6 @@ func (r Result) whyUnchecked() notice.Note {
 	return notice.Doubt(notice.NoRecord, "The log does not say when its jobs started, so it cannot confirm the simulated waits.")
 }
 
-const madeUpJobs notice.Code = "made-up-jobs"
-
 // waitsOfCheck returns the wait by which a slide compares the replay with the log. That is the p95 wait, unless another explains the match.
 func waitsOfCheck(check *metrics.LogCheck) (title string, recorded, replayed float64) {
 	if check.P95 != nil && check.MissedTier == nil {
@@ -151,19 +239,20 @@ func (r Result) matchChart() *plots.Chart {
 	}
 	title, recorded, replayed := waitsOfCheck(check)
 	bars := &figure.Bars{Grouped: true, Categories: []string{"all jobs"}, Layers: []figure.Layer{
-		{Name: "in the log", Color: plots.DarkGrey, Values: []float64{recorded}, Texts: []string{tableprint.Rounded(recorded)}},
-		{Name: "in the replay", Color: beforeColor, Values: []float64{replayed}, Texts: []string{tableprint.Rounded(replayed)}},
+		{Name: "recorded in the log", Color: plots.DarkGrey, Values: []float64{recorded}, Texts: []string{tableprint.Rounded(recorded)}},
+		{Name: "simulated", Color: beforeColor, Values: []float64{replayed}, Texts: []string{tableprint.Rounded(replayed)}},
 	}}
 	if check.MissedTier != nil {
 		bars.Categories[0] = "the highest tier"
 	}
 	if check.Scheduler != "" {
-		bars.Layers[1].Name += " under " + check.Scheduler
+		bars.Layers[1].Name += " under " + metrics.PolicyTitle(check.Scheduler)
 	}
 
-	c := plots.NewChart("The waits in the log and in the replay", "")
+	c := plots.NewChart("The recorded and the simulated waits", "")
 	teams := r.chartOn(plots.OnTeams)
-	hasWhatIf := r.Plan == nil && r.ruling().Kind != answer.Effect && (r.whatIf() != nil || r.Effect != nil) // in the waits of its teams
+	b := r.Answer.Brief
+	hasWhatIf := r.ruling().Kind != answer.Effect && (b.WhatIf.Changes != nil || b.Effect != nil) // in the waits of its teams
 	if teams != nil && !hasWhatIf && teams.BesideLog != nil && check.P95 != nil && check.MissedTier == nil && !r.lacksTeams() {
 		own := teams.BesideLog.Panels[0].Bars
 		bars.Categories = append(bars.Categories, own.Categories...)
@@ -185,34 +274,41 @@ func (r Result) matchChart() *plots.Chart {
 	return c
 }
 
-var matchVerbs = map[record.Match]string{record.Good: "matches", record.Fair: "roughly matches", record.Poor: "does not match"}
-
-func trustTitle(a *answer.Answer) string {
-	check := a.Brief.Check
-	switch isGraded := check != nil && check.Match != ""; {
-	case !isGraded && plots.UncheckedWaits(a) != nil:
-		return "No recorded waits confirm these figures."
-	case !isGraded: // a backtest has its match in the headline
-		return "These caveats weigh most."
+// matchTitle takes a check that has a grade. A fair match is named by its direction, since the two waits can differ by nearly half.
+func matchTitle(check *metrics.LogCheck) string {
+	match := record.Match(check.Match)
+	switch {
 	case check.NeverRun != nil:
-		return "The replay does not match the log: " + text.Count(check.NeverRun.Jobs, "job") + " never run in it."
-	case hardlyWaits(check) && record.Match(check.Match) != record.Poor:
-		return "Hardly any job waits in the log or in the replay, so the log cannot confirm longer waits."
+		return "The simulation does not match the log: " + text.Count(check.NeverRun.Jobs, "job") + " never run in it."
+	case hardlyWaits(check) && match != record.Poor:
+		return "Hardly any job waits in the log or in the simulation, so the log cannot confirm longer waits."
 	}
 
 	wait, recorded, replayed := waitsOfCheck(check)
 	if check.MissedTier != nil { // the name of that wait is too long for a title
 		wait = "wait of the highest tier"
 	}
-	const format = "The replay %s the log: the %s is %s in the replay, and %s in the log."
-	return fmt.Sprintf(format, matchVerbs[record.Match(check.Match)], wait, tableprint.Rounded(replayed), tableprint.Rounded(recorded))
+	verb := "does not match"
+	switch {
+	case match == record.Good:
+		verb = "matches"
+	case match == record.Fair && replayed < recorded:
+		verb = "has shorter waits than"
+	case match == record.Fair:
+		verb = "has longer waits than"
+	}
+	const format = "The simulation %s the log: its %s is %s, against a recorded %s."
+	return fmt.Sprintf(format, verb, wait, tableprint.Rounded(replayed), tableprint.Rounded(recorded))
 }
 
 // settlements says what would settle the usual doubts, for a reader who has no command line.
 var settlements = map[notice.Code]string{
+	statedRates:                     "Plan again each month, with the newest log.",
+	notice.PoorMatch:                "Look for limits, dependencies or outages that the simulation lacks.",
+	notice.GuessedModels:            "Measure the traffic of your jobs before you buy a network.",
 	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",
 	notice.MayPack:                  "Look at the scheduler's configuration.",
-	notice.ChangeInPlace:            "Look at the scheduler's configuration.",
+	notice.ChangeInPlace:            "Check it in the scheduler's configuration.",
 	notice.LaterJobsMiss:            "Make the plan again from those jobs.",
 	notice.LogExceedsCluster:        "State the nodes on which these jobs ran.",
 	notice.EquallyFast:              "State how fast each GPU model is.",
@@ -234,27 +330,4 @@ func settlementOf(n notice.Note) string {
 		return settlements[n.Code]
 	}
 	return cmp.Or(settlements[n.Code], text.Sentence(n.Remedy))
-}
-
-// doubtsTable returns the table of the weightiest doubts on an answer, or nil if there are none. Of equal weight, those come first that
-// are about the model of the cluster, and then those that a reader can settle.
-func doubtsTable(a *answer.Answer, doubts notice.List) *figure.Table {
-	if len(doubts) == 0 {
-		return nil
-	}
-	rank := func(n notice.Note) int {
-		return slices.Index([]bool{n.Code == notice.LogExceedsCluster, limitsModel(n), settlementOf(n) != "", true}, true)
-	}
-	ordered := slices.SortedStableFunc(slices.Values(doubts), func(a, b notice.Note) int {
-		return cmp.Or(cmp.Compare(b.Weight, a.Weight), cmp.Compare(rank(a), rank(b)))
-	})
-	grave := len(doubts.Where(notice.Note.InHeadline))
-	ordered = ordered[:min(len(ordered), max(mostDoubts, grave+leastLesserDoubts))]
-
-	t := &figure.Table{Header: []string{"caveat"}, Words: 2, IsAiry: true}
-	for _, caveat := range plots.WithMarksOf(nil, a, lists.Map(ordered, notice.Note.ForPage)) {
-		t.Rows = append(t.Rows, []string{caveat})
-	}
-	addColumn(t, "what would settle it", lists.Map(ordered, func(n notice.Note) string { return cmp.Or(settlementOf(n), tableprint.None) }))
-	return t
 }

@@ -30,8 +30,8 @@ type Chart struct {
 
 	Subtitle string // continues the title in smaller type; wrapped
 
-	Table *Table // in place of the panels, or under them
-	Tiles []Tile // stand to the right of the panels and the table
+	Table   *Table   // in place of the panels, or under them
+	Summary *Summary // in place of the panels and the table
 
 	// Footnotes stand above the Caption, and give both the small type of a slide's foot. Each begins a line.
 	Footnotes []string

@@ -151,6 +151,9 @@ func (c *Chart) fittedHeight(width vg.Length) vg.Length {
 
 // bodyHeight is that of the panels and the table.
 func (c *Chart) bodyHeight(width vg.Length, r room) (height vg.Length) {
+	if c.Summary != nil {
+		return c.summaryHeight(width)
+	}
 	if c.Table != nil {
 		height += c.Table.height(width, c.prose(smallStyle))
 	}

@@ -41,11 +41,11 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	if hasFixedHeight {
 		fits = c.bodyFits
 	}
-	body := c.drawTiles(canvas)
-	if c.Tiles != nil { // smaller type leaves the data the room that the tiles have taken
-		body = scaled(body, besideTiles)
+	if c.Summary != nil {
+		c.drawSummary(canvas)
+		return
 	}
-	body = shrunk(body, fits)
+	body := shrunk(canvas, fits)
 	if c.Table != nil {
 		under := body
 		if c.Panels != nil {

@@ -1,6 +1,7 @@
 package htmlreport
 
 import (
+	"cmp"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -9,18 +10,18 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/deck"
-	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"slices"
 )
 
 // An opening is the first screen of a page, whose sections are then folded.
 type opening struct {
 	*answer.Screen
-	Figures []figure.Tile // those of the deck's first slide
-	Lead    []picture     // the chart of that slide, which stands under the headline
-	Chart   []picture     // the charts that no slide has
-	Sweep   string        // packed gridData, if the screen has a Grid
+	Summary *answer.Summary // the deck's first slide; nil on the page of a demo
+	Lead    []picture       // the chart of its second slide, which stands under the headline
+	Chart   []picture       // the charts that no slide has
+	Sweep   string          // packed gridData, if the screen has a Grid
 
 	answer *answer.Answer
 	charts []*plots.Chart // as in deck.Result
@@ -39,6 +40,15 @@ func (p *Page) result(folder string) deck.Result {
 	r := deck.Result{Folder: folder, Answer: o.answer, Charts: o.charts, Facts: o.facts}
 	r.Log = p.Log
 	return r
+}
+
+// BarPercent returns the length of a bar of the Summary, as a share of the longest.
+func (o *opening) BarPercent(bar answer.Bar) int {
+	longest := slices.MaxFunc(o.Summary.Chart.Bars, func(a, b answer.Bar) int { return cmp.Compare(a.Value, b.Value) })
+	if longest.Value == 0 {
+		return 0
+	}
+	return int(100 * bar.Value / longest.Value)
 }
 
 // PageTable returns the table of the screen as the template takes it.
@@ -77,14 +87,13 @@ func (p *Page) openRuns(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run
 	if len(runs) > 0 {
 		p.Opening.facts = factsOfRun(&runs[0].Summary.Run, runs[0].Summary.LookBack)
 	}
-	p.Opening.facts.Effect = ranking.EffectIn(f)
 	return nil
 }
 
 // factsOfRun takes any run of a result. back may be nil.
 func factsOfRun(r *metrics.Run, back *lookback.Stored) deck.Facts {
 	setup := file.Or(r.Setup, metrics.Setup{})
-	return deck.Facts{LookBack: back, Currency: ranking.Currency(r), GuessesModels: setup.GuessedModels, IsNewCluster: setup.Expected != nil}
+	return deck.Facts{LookBack: back, GuessesModels: setup.GuessedModels}
 }
 
 // chartsOfRuns returns the charts of a ranking, of which the first shows its headline.

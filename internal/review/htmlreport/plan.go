@@ -42,7 +42,7 @@ func Plan(p *plan.Plan) *Page {
 
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Trust: trustOf(p, screen, told)}
-	screen.facts = deck.Facts{LookBack: p.LookBack, Plan: p, Currency: p.Currency, Targets: p.Targets, IsNewCluster: p.IsWhole}
+	screen.facts = deck.Facts{LookBack: p.LookBack, Targets: p.Targets}
 	v.Notes = append(told.Paragraphs(p.Reasons), told.Notes(assumptionsOf(p, screen.answer.Notes())).Strings()...)
 
 	if p.HasPatches() {

@@ -17,7 +17,7 @@ type storySection struct {
 	Table              *answer.Table
 }
 
-// addStory draws the slides of the deck. The opening is the first slide with the table of the options, and the other slides follow it.
+// addStory draws the slides of the deck. The opening has the first two slides, the options and the risks, and the others follow it.
 // The charts that no slide has come last.
 func (p *Page) addStory() error {
 	o := p.Opening
@@ -27,8 +27,12 @@ func (p *Page) addStory() error {
 	p.isDrawn = true
 	story := p.review().Story()
 
-	o.Figures = story[0].Tiles
-	if first := story[0].Chart; first != nil && !o.repeatsGrid(first) {
+	if match := p.review().Match(); match != nil {
+		story = append(story, match)
+	}
+
+	o.Summary = story[0].Summary
+	if first := p.result("").FirstChart(); first != nil && !o.repeatsGrid(first) {
 		drawn, err := pictureOf(plots.Slide{Chart: first, Answer: o.answer, IsFirst: true})
 		if err != nil {
 			return err
@@ -39,8 +43,7 @@ func (p *Page) addStory() error {
 	p.Story = lists.Map(p.others, answerOfOther)
 	for _, s := range story[1:] {
 		repeatsTable := s.Kind == deck.OptionsSlide || o.repeatsGrid(s.Chart)
-		repeatsCaveats := s.Kind == deck.TrustSlide && s.Chart == nil
-		if repeatsTable || repeatsCaveats {
+		if repeatsTable || s.Kind == deck.EvidenceSlide || s.Kind == deck.TrustSlide {
 			continue
 		}
 		own, err := storySectionOf(s)

@@ -82,7 +82,7 @@ const (
 )
 
 var kindsOfPage = []Kind{
-	{Name: AnswerKind, Doc: "the chart of the deck's first slide, with the answer as its title", Takes: []string{"where", "metric"}},
+	{Name: AnswerKind, Doc: "the chart of the deck's second slide, with the answer as its title", Takes: []string{"where", "metric"}},
 	{Name: ReviewKind, Doc: "a deck of slides for a review, as PDF, or as Markdown with pictures", Takes: []string{"where", "metric"}},
 }
 

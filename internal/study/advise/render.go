@@ -32,7 +32,7 @@ func (a *Answer) Answer() *answer.Answer {
 		}
 		parts = slices.Insert(parts, 0, changes)
 	}
-	return &answer.Answer{Parts: parts, Brief: a.brief(), Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings, Policies: []string{a.Policy}}
+	return &answer.Answer{Parts: parts, Brief: a.withReview(a.brief()), Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings, Policies: []string{a.Policy}}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

@@ -43,6 +43,6 @@
 //     growing.go the load of a what-if.
 //   - Words: headline.go, premise.go and summary.go state the answer, with the busy share of models.go. buywords.go,
 //     todaywords.go, offerwords.go and mixwords.go word the results of buy.go, today.go, offers.go and mix.go.
-//   - Output: answer.go has the result, ruling.go its decision, and stored.go saves it. render.go, brief.go and brieftable.go print it, and
+//   - Output: answer.go has the result, review.go what its slides need, ruling.go its decision, and stored.go saves it. render.go, brief.go and brieftable.go print it, and
 //     drawn.go serves its charts.
 package size

@@ -36,5 +36,6 @@
 //     quotas.go have the caveats. brief.go and the brief_*.go files fill the screen, and ruling.go the key answer.
 //   - Grids: grid.go lays one out, grid_places.go places the setups, and grid_cells.go says what each shows.
 //     grid_table.go makes the table under it, and grid_page.go the data of the page.
+//   - Slides: slides.go has what the deck needs beyond the brief.
 //   - Charts: drawn.go, drawn_grid.go and drawn_names.go have what only they need.
 package sweep

@@ -185,30 +185,6 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	return fmt.Sprintf("Without these changes, it takes %s %s, and %s %s.", first, now, second, condition)
 }
 
-// A DemandSize is the smallest size that meets the target with more demand.
-type DemandSize struct {
-	Condition string // such as "if the demand of llm doubles"
-	Size      string
-	Changes   []string // of the scheduler
-}
-
-// DemandSizes has one for each axis of demands that some size serves, under the settings of the headline.
-func (r *Review) DemandSizes() (needs []DemandSize) {
-	if len(r.targets) == 0 || !r.sizeLeads() || r.cannotTellSizes() {
-		return nil
-	}
-	base := r.Chosen
-	if r.sizeNeedsChanges() {
-		base = r.changed(r.Chosen)
-	}
-	for _, d := range r.WithRole(DemandRole) {
-		if s := r.sizesForDemands(d, base).enough; s != nil {
-			needs = append(needs, DemandSize{Condition: d.condition(s, "the "+d.Title), Size: r.sizeAxes().phrase(s), Changes: r.changesOf(s)})
-		}
-	}
-	return needs
-}
-
 // sizesForDemands says which sizes meet the targets with the other values of an axis of demands.
 type sizesForDemands struct {
 	axis     *Dimension

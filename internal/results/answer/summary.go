@@ -1,0 +1,198 @@
+package answer
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file has the summary of an answer, which is the first slide of its deck and the opening of its page. It is for a reader who
+// decides on a cluster, and does not run it. summarybars.go has its chart, and the other summary*.go files have each kind of decision.
+
+// A Summary is an answer in everyday words.
+type Summary struct {
+	Ruling Ruling // that the Title words
+	Title  string
+	Points []Point // at most four
+	Chart  BarChart
+	Foot   string // says whether the figures are recorded or simulated, and of which jobs
+	// Limits has all sentences that limit the decision, of which the Points have room for few.
+	Limits []string
+}
+
+// A Point is one or two sentences under a label.
+type Point struct {
+	Label PointLabel
+	Text  string
+}
+
+// A PointLabel says which question a Point answers.
+type PointLabel string
+
+// The labels.
+const (
+	WhyPoint     PointLabel = "Why"
+	CostPoint    PointLabel = "Cost"
+	RiskPoint    PointLabel = "Risk"
+	FirstPoint   PointLabel = "First" // a step to take beforehand
+	GainsPoint   PointLabel = "Who gains"
+	LosesPoint   PointLabel = "Who loses"
+	OverallPoint PointLabel = "Overall"
+)
+
+// summing has what the parts of a Summary are made from.
+type summing struct {
+	*Answer
+	review   Review
+	ruling   Ruling
+	headline []Sentence
+	holds    Holds
+	metric   string // of the chart
+	unit     timeUnit
+}
+
+// Summary returns that of an answer with a Brief.
+func (a *Answer) Summary() Summary {
+	a = a.ForSlides()
+	leading, _ := a.statements(Page)
+	s := &summing{Answer: a, review: a.Review(), ruling: a.Result().Ruling, holds: a.Holds()}
+	s.headline = Without(leading.Sentences, Remedy)
+	s.metric = s.metricOfOptions()
+	s.unit = unitFor(s.times(), s.review.BoundSeconds)
+
+	var sum Summary
+	switch {
+	case len(s.headline) == 0:
+		sum.Title = a.Brief.Subject
+	case s.ruling.Kind == Effect && a.Brief.Effect != nil:
+		sum = s.ofEffect()
+	case s.review.Networks != nil && s.decides() && !s.matchesPoorly():
+		sum = s.ofNetworks()
+	case s.isPlain() && a.Brief.Schedule.IsDecision():
+		sum = s.ofSchedule()
+	case s.isPlain() && s.ruling.NodesToBuy != nil:
+		sum = s.ofSize()
+	case s.isPlain():
+		sum = s.ofChoice()
+	default:
+		sum = s.ofHeadline()
+	}
+
+	sum.Ruling, sum.Foot = s.ruling, s.footOf(sum.Chart)
+	if sum.Chart.Metric == "" && s.isPlain() && s.metric == p95Metric { // no heading says what the title's wait is
+		sum.Foot += " The wait is the time within which 95% of jobs start."
+	}
+	if s.review.Networks == nil { // otherwise those limit the choice of a scheduler, which is not the question
+		sum.Limits = s.reservations()
+	}
+	return sum
+}
+
+// decides reports whether the headline is the command's own decision, with no doubt before it.
+func (s *summing) decides() bool {
+	return s.Decides() && s.Lead() != OverloadLeads && !s.Brief.EffectLeads && s.headline[0].Role == Decision && s.headline[0].Code == ""
+}
+
+// isPlain reports whether the Ruling and the Review have all that the first sentence of the headline says.
+func (s *summing) isPlain() bool {
+	isKnownKind := slices.Contains([]Kind{Keep, MakeChanges, Buy, ChangeAndBuy, Use}, s.ruling.Kind)
+	isPutOff := s.ruling.BuyAfter == AfterRemedy || s.ruling.BuyAfter == AfterTarget
+	return s.review.IsPlain && !s.review.IsNewCluster && isKnownKind && !isPutOff && s.decides() && len(Only(s.headline, Decision)) == 1
+}
+
+func (s *summing) matchesPoorly() bool {
+	return s.Brief.Check != nil && s.Brief.Check.Match == metrics.PoorMatch
+}
+
+// ofHeadline keeps the words of the headline, for a decision that has no plainer ones.
+func (s *summing) ofHeadline() Summary {
+	sum := Summary{Title: s.headline[0].Text, Chart: s.chart()}
+	why := Texts(Only(s.headline[1:], Decision, Figures))
+	risks := s.risks(Texts(Only(s.headline, Likelihood))...)
+	var first []string
+
+	switch {
+	case s.ruling.Kind == CannotTell && s.Lead() == CauseLeads:
+		why, risks, first = s.onWaiting(), s.reservations(), []string{s.onSearch()}
+	case s.ruling.Kind == CannotTell: // its reservations are the reason
+		why, risks = slices.Concat(s.reservations(), why), nil
+		if months := s.Brief.Scope.Purchases; len(months) > 0 && months[0].IsOutgrown {
+			first = []string{"Make the plan again from the later jobs of the log, before you decide what to buy."}
+		}
+	default:
+		first = s.preparations()
+	}
+	if why == nil {
+		why = s.onWaiting()
+	}
+
+	sum.add(WhyPoint, why...)
+	sum.add(CostPoint, s.onPurchaseCost())
+	sum.add(RiskPoint, risks...)
+	sum.add(FirstPoint, first...)
+	return sum
+}
+
+// add gives a point the first two of some sentences that are not "". It leaves out a point that has nothing to say.
+func (sum *Summary) add(label PointLabel, sentences ...string) {
+	const most = 2
+	given := lists.Distinct(lists.Filter(sentences, func(sentence string) bool { return sentence != "" }))
+	if len(given) > 0 {
+		sum.Points = append(sum.Points, Point{label, strings.Join(given[:min(len(given), most)], " ")})
+	}
+}
+
+// title makes a sentence of a clause, after the conditions of the decision.
+func (s *summing) title(clause string) string {
+	return WhatIf{Changes: s.WhatIfChanges()}.begin(Decision.OfClause(If(s.review.Concerns, clause)))[0].Text
+}
+
+// WhatIfChanges has in words what sets the rows of an answer apart from today's cluster.
+func (a *Answer) WhatIfChanges() []string {
+	if stored := a.Review().WhatIf.Changes; stored != nil {
+		return stored
+	}
+	return a.Brief.WhatIf.Changes
+}
+
+// footOf says what the figures of a summary rest on.
+func (s *summing) footOf(c BarChart) string {
+	log := s.review.Log
+	if log == nil && s.review.IsNewCluster {
+		return "Simulated with made-up jobs."
+	}
+	if log == nil {
+		return demand.WithoutDetails(s.Brief.Subject)
+	}
+
+	jobs := "the " + text.Count(log.Jobs-log.Added, "logged job")
+	if days := int(math.Round(log.Seconds / daySeconds)); days > 1 {
+		jobs += " of " + text.Count(days, "day")
+	}
+	if log.From != "" {
+		jobs += " from " + DayInWords(log.From)
+	}
+
+	switch c.Basis {
+	case Recorded:
+		return "The chart has the recorded figures of " + jobs + "."
+	case Estimated:
+		return "Today's wait is recorded. The other figures are estimates, from a simulation of " + jobs + "."
+	}
+	return "The figures come from a simulation of " + jobs + "."
+}
+
+// DayInWords spells out a date such as 2026-10-01. It returns any other words, such as "month 2", as they are.
+func DayInWords(date string) string {
+	day, isNoDate := time.Parse(time.DateOnly, date)
+	if isNoDate != nil {
+		return date
+	}
+	return day.Format("January 2, 2006")
+}

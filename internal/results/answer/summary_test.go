@@ -1,0 +1,144 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// purchaseOfFour buys four nodes, which cut a recorded wait of 18h to between 2h and 5h.
+func purchaseOfFour(change func(*Brief, *Review)) *Answer {
+	b := &Brief{Sentences: Decision.Of("The headline."), Check: &metrics.LogCheck{Match: "good"}}
+	b.Ruling = Ruling{Kind: Buy, Nodes: new(16), NodesToBuy: new(4), Chance: new(0.5)}
+	review := Review{IsPlain: true, Log: &metrics.Log{Jobs: 9}, Metric: p95Metric, BoundSeconds: 6 * 3600, RecordedSeconds: new(18 * 3600.0), Options: []Row{
+		{Name: "Today", IsBase: true, Kind: RecordedRow, ExpectedWait: &Range{Low: 18 * 3600, High: 18 * 3600}},
+		{Name: "With 4 more nodes", Advised: true, ExpectedWait: &Range{Low: 2 * 3600, High: 5 * 3600}},
+	}}
+	change(b, &review)
+	b.Review = func() Review { return review }
+	return &Answer{Brief: b}
+}
+
+func valuesOf(c BarChart) []float64 { return lists.Map(c.Bars, func(b Bar) float64 { return b.Value }) }
+
+func pointOf(s Summary, label PointLabel) string {
+	if p := lists.Find(s.Points, func(p *Point) bool { return p.Label == label }); p != nil {
+		return p.Text
+	}
+	return ""
+}
+
+func TestASummaryKeepsAHeadlineThatSaysMoreThanItsRuling(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*Brief, *Review)
+		want   bool
+	}{
+		"a plain purchase": {func(*Brief, *Review) {}, false},
+		"other words":      {func(_ *Brief, r *Review) { r.IsPlain = false }, true},
+		"a remedy first":   {func(b *Brief, _ *Review) { b.Ruling.BuyAfter = AfterRemedy }, true},
+		"no target":        {func(b *Brief, _ *Review) { b.Ruling.BuyAfter = AfterTarget }, true},
+		"two decisions":    {func(b *Brief, _ *Review) { b.Sentences = Decision.Of("The headline.", "Buy.") }, true},
+		"a refusal":        {func(b *Brief, _ *Review) { b.IsRefusal = true }, true},
+		"unnamed changes":  {func(b *Brief, _ *Review) { b.Ruling.Kind, b.Ruling.Changes = ChangeAndBuy, []string{"strategy"} }, true},
+	} {
+		if got := purchaseOfFour(c.change).Summary().Title; (got == "The headline.") != c.want {
+			t.Errorf("%s: title = %q, want the headline: %t", name, got, c.want)
+		}
+	}
+}
+
+func TestASummaryChartsNoSimulatedWaitAfterAPoorMatch(t *testing.T) {
+	for match, want := range map[string][]float64{"good": {18 * 3600, 5 * 3600}, metrics.PoorMatch: {18 * 3600}} {
+		s := purchaseOfFour(func(b *Brief, _ *Review) { b.Check.Match = match }).Summary()
+		if got := valuesOf(s.Chart); !slices.Equal(got, want) || (s.Chart.Basis == Recorded) != (match == metrics.PoorMatch) {
+			t.Errorf("%s: bars = %v on the basis %v, want %v", match, got, s.Chart.Basis, want)
+		}
+	}
+}
+
+func TestASummaryOfAWhatIfsPurchaseIsSetAgainstThatWhatIf(t *testing.T) {
+	s := &summing{Answer: purchaseOfFour(func(*Brief, *Review) {})}
+	s.review.Options = []Row{{Name: "today", IsBase: true}, {Name: "what-if", Kind: WhatIfRow}, {Name: "more", Advised: true}}
+	if before, after := s.sides(); before.Name != "what-if" || after.Name != "more" {
+		t.Errorf("the sides are %q and %q, want the what-if and the purchase", before.Name, after.Name)
+	}
+}
+
+func TestTheRiskOfAPurchaseIsAFailingTestButNeverMoreDemand(t *testing.T) {
+	for code, want := range map[notice.Code]bool{notice.OtherStart: true, notice.MoreDemand: false} {
+		test := Held{Code: code, Clause: "under CLAUSE", Outcome: metrics.Fails, Metric: p95Metric, Seconds: new(9 * 3600.0)}
+		s := purchaseOfFour(func(b *Brief, _ *Review) {
+			b.Holds = &metrics.Holds{Decision: metrics.NodesBought, BoundSeconds: 6 * 3600, Tests: []Held{test}}
+		}).Summary()
+		if got := pointOf(s, RiskPoint); strings.Contains(got, "CLAUSE") != want {
+			t.Errorf("%s: risk = %q, want the test: %t", code, got, want)
+		}
+	}
+}
+
+func TestASummaryKeepsTheConditionsOfItsDecision(t *testing.T) {
+	s := purchaseOfFour(func(b *Brief, r *Review) {
+		b.Sentences = append(b.Sentences, Reservation.Of("RESERVATION.")...)
+		r.Concerns, r.WhatIf.Changes = []string{"CONCERN"}, []string{"WHAT-IF"}
+	}).Summary()
+	if !strings.Contains(s.Title, "CONCERN") || !strings.Contains(s.Title, "WHAT-IF") || !strings.HasPrefix(pointOf(s, RiskPoint), "RESERVATION.") {
+		t.Errorf("summary = %+v, want the concern and the what-if in its title, and the reservation as its risk", s)
+	}
+}
+
+func TestAllTimesOfASummaryHaveOneUnit(t *testing.T) {
+	for _, c := range []struct {
+		times []float64
+		bound float64
+		want  string
+	}{{[]float64{64800, 10000}, 21600, "hour"}, {[]float64{7900, 114}, 3600, "minute"}, {[]float64{30000, 500}, 900, "minute"}, {[]float64{900000, 90000}, 0, "day"}} {
+		if got := unitFor(c.times, c.bound).name; got != c.want {
+			t.Errorf("the unit of %v and a target of %g is the %s, want the %s", c.times, c.bound, got, c.want)
+		}
+	}
+}
+
+func TestNoPurchaseIsDueBeforeItsHeadlineSays(t *testing.T) {
+	for name, c := range map[string]struct {
+		buyAfter Precondition
+		changes  []string
+		want     []string // when each step is due
+	}{
+		"a plain purchase":       {"", []string{"packing"}, []string{Now, Now, AfterFourWeeks}},
+		"the changes may do":     {AfterChanges, []string{"packing"}, []string{Now, AfterFourWeeks, IfStillMissed}},
+		"a size without changes": {AfterChanges, nil, []string{Now, AfterFourWeeks, IfWaitsStay}},
+		"a remedy first":         {AfterRemedy, []string{"packing"}, []string{Now, AfterFourWeeks, IfStillMissed}},
+		"no target":              {AfterTarget, []string{"packing"}, []string{Now, Now, ForDefaultTarget, AfterFourWeeks}},
+	} {
+		steps := purchaseOfFour(func(b *Brief, r *Review) {
+			b.Ruling.Changes, b.Ruling.BuyAfter, r.Changes = c.changes, c.buyAfter, []Step{{When: Now, What: "Pack pods."}}
+		}).Steps()
+		if got := lists.Map(steps.Steps, func(s Step) string { return s.When }); !slices.Equal(got, c.want) {
+			t.Errorf("%s: the steps are due %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestTheStepsOfAWhatIfNameIt(t *testing.T) {
+	steps := purchaseOfFour(func(b *Brief, _ *Review) { b.WhatIf.Changes = []string{"twice the demand"} }).Steps()
+	if !strings.Contains(steps.Title, "twice the demand") {
+		t.Errorf("title = %q, want the what-if in it", steps.Title)
+	}
+}
+
+func TestAPurchaseComesWithItsQuotas(t *testing.T) {
+	for want, change := range map[string]func(*Brief, *Review){
+		"Raise llm to 56.": func(b *Brief, _ *Review) { b.QuotaAction = "Raise llm to 56." },
+		RaiseInProportion:  func(b *Brief, _ *Review) { b.Premises = []string{QuotasGrow} },
+		"":                 func(*Brief, *Review) {},
+	} {
+		a := purchaseOfFour(change)
+		if step, first := a.Steps().Steps[0].What, pointOf(a.Summary(), FirstPoint); first != want || !strings.HasSuffix(step, want) {
+			t.Errorf("the step is %q and the point First is %q, want %q in both", step, first, want)
+		}
+	}
+}

@@ -1,0 +1,237 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file sums up the choice of a scheduler or of its settings, the choice of a network, and a what-if.
+
+func (s *summing) ofChoice() Summary {
+	before, after := s.sides()
+	if after == nil || before == nil {
+		return s.ofHeadline()
+	}
+
+	action, isOfSettings := s.action(), true
+	keepsScheduler := !before.IsRival && before.Policy == after.Policy
+	switch {
+	case s.ruling.Kind == Use && after.IsBase && !after.IsRival:
+		action, isOfSettings = "keep "+metrics.PolicyTitle(after.Policy), false
+	case s.ruling.Kind == Use && !(keepsScheduler && s.hasOnlySettings()):
+		action, isOfSettings = "use "+after.Name, false
+	case s.ruling.Kind != Use && s.ruling.Kind != MakeChanges, action == "":
+		return s.ofHeadline()
+	}
+
+	switch gain := s.gain(); {
+	case s.matchesPoorly() || s.Lead() == CauseLeads:
+		action = "the simulation suggests that you " + action + ", but it misses the recorded waits"
+	case gain == "" && after.IsBase:
+		action += ", because no other scheduler is clearly better"
+	case gain == "": // the headline has the reason
+		return s.ofHeadline()
+	case before.IsRival:
+		action += fmt.Sprintf(". Compared with %s, that cuts %s", before.Name, gain)
+	default:
+		action += ", to cut " + gain
+	}
+
+	sum := Summary{Title: s.title(action), Chart: s.chart()}
+	why := s.onChanges()
+	if slices.Contains(s.ruling.Changes, "borrowing") {
+		why = append(s.onWaiting(), why...)
+	}
+	sum.add(WhyPoint, append(why, s.onSideEffect(before, after))...)
+	if isOfSettings {
+		sum.add(CostPoint, s.onSettingsCost())
+	} else if !after.IsBase {
+		sum.add(CostPoint, "It needs no new nodes. The work of changing the scheduler is not counted here.")
+	}
+
+	var onChance []string
+	if after.Replays == 1 && s.review.Log != nil {
+		onChance = []string{"The figures come from a single run, so a small difference can be chance."}
+	}
+	sum.add(RiskPoint, append(s.risks(onChance...), s.onNoLoser())...)
+	sum.add(FirstPoint, s.preparations()...)
+	return sum
+}
+
+// onSideEffect names the waste that the decided row at least halves. It may be "".
+func (s *summing) onSideEffect(before, after *Row) string {
+	for _, waste := range []struct{ key, format string }{
+		{metrics.MeanIdleKey, "The GPU-hours that go unused while jobs wait fall from %s to %s."},
+		{metrics.MeanRequeuesKey, "The number of job restarts falls from %s to %s."},
+	} {
+		const leastAmount = 10
+		from, to := before.Means.Known(waste.key), after.Means.Known(waste.key)
+		if from != nil && to != nil && *from >= leastAmount && *to <= *from/2 && !s.matchesPoorly() {
+			return fmt.Sprintf(waste.format, text.Number(*from, 0), text.Number(*to, 0))
+		}
+	}
+	return ""
+}
+
+// networkBars go from the fastest network to the first that is too slow.
+func (s *summing) networkBars() (bars []Bar) {
+	n := s.review.Networks
+	label := func(own Network) string {
+		if own.Scheduler == "" {
+			return own.Name
+		}
+		return own.Name + ", under " + own.Scheduler
+	}
+	if n.Enough != n.Fastest {
+		bars = append(bars, Bar{Label: label(n.Fastest), Role: OptionBar, Value: n.Fastest.Seconds})
+	}
+	bars = append(bars, Bar{Label: label(n.Enough) + " (enough)", Role: AdvisedBar, Value: n.Enough.Seconds})
+	if n.Worse != nil {
+		bars = append(bars, Bar{Label: label(*n.Worse), Role: WorseBar, Value: n.Worse.Seconds})
+	}
+	if n.Softened != nil {
+		bars = append(bars, Bar{Label: label(*n.Softened), Role: OptionBar, Value: n.Softened.Seconds})
+	}
+	return bars
+}
+
+func (s *summing) ofNetworks() Summary {
+	n, under := s.review.Networks, ""
+	if n.Scheduler != "" {
+		under = "under " + n.Scheduler + ", "
+	}
+
+	title := fmt.Sprintf("%s%s are enough, since jobs end no later than with %s", under, n.Enough.Name, n.Fastest.Name)
+	switch {
+	case n.Worse == nil:
+	case n.Softened != nil && n.Softened.Seconds <= n.Enough.Seconds:
+		title = fmt.Sprintf("%syou need %s. To make do with %s, you would have to move to %s", under, n.Enough.Name, n.Worse.Name, n.Softened.Scheduler)
+	case n.Enough == n.Fastest:
+		title = fmt.Sprintf("%syou need %s, because %s would raise the delay %s", under, n.Enough.Name, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
+	default:
+		title = fmt.Sprintf("%s%s are enough, but %s would slow the jobs", under, n.Enough.Name, n.Worse.Name)
+	}
+	sum := Summary{Title: s.title(title), Chart: BarChart{Heading: headingOf(n.Metric), Metric: n.Metric, Basis: Simulated, Bars: s.timed(s.networkBars())}}
+
+	why := []string{"Uplinks are the network links between racks, and 4:1 has a quarter as many as 1:1."}
+	switch {
+	case n.Softened != nil && n.Softened.Scheduler == metrics.PolicyTitle("gang-topology"):
+		why = append(why, "Fewer links slow the jobs that span racks, unless the scheduler keeps each job together, as topology does.")
+	case n.Worse != nil:
+		why = append(why, "Too few links slow the jobs that span racks.")
+	}
+	sum.add(WhyPoint, why...)
+	sum.add(CostPoint, "Fewer uplinks need fewer switches, whose prices are not counted here.")
+	var risks []string
+	if n.GuessesTraffic {
+		risks = append(risks, "The jobs' network traffic is a guess, so measure it before you buy a network.")
+	}
+	if n.GuessesRoutes {
+		risks = append(risks, "The figures assume Ethernet, and may differ on InfiniBand.")
+	}
+	sum.add(RiskPoint, risks...)
+	var first []string
+	if n.Softened != nil {
+		first = append(first, "Choose the scheduler before the network.")
+	}
+	if own := n.Advised; own != nil {
+		first = append(first, fmt.Sprintf("With %s, use %s, whose delay is %s.", own.Name, own.Scheduler, s.unit.words(own.Seconds)))
+	}
+	sum.add(FirstPoint, first...)
+	return sum
+}
+
+// effectBars have both sides for the team that gains most and for the team that loses most. All jobs together stand in for a missing one.
+func (s *summing) effectBars() (bars []Bar) {
+	e := s.Brief.Effect
+	add := func(whose string, before, after float64, direction int) {
+		role := map[int]BarRole{-1: AdvisedBar, 0: OptionBar, 1: WorseBar}[direction]
+		bars = append(bars, Bar{Label: whose + ", " + e.Before.Name, Role: TodayBar, Value: before}, Bar{Label: whose + ", after the change", Role: role, Value: after})
+	}
+
+	if teams := s.Brief.Teams; teams != nil && e.Jobs == "" && !e.After.IsEstimate { // the teams' waits are not corrected
+		for i, outcome := range []TeamOutcome{Gains, Loses} {
+			if some := teams.with(outcome); some != nil && some[0].waitShows() {
+				add("Team "+text.OneLine(some[0].Team), *some[0].Today.P95WaitSeconds, *some[0].After.P95WaitSeconds, 2*i-1)
+			}
+		}
+	}
+	if ofTeams := bars; len(bars) < mostBars && e.Before.P95WaitSeconds != nil && e.After.P95WaitSeconds != nil {
+		bars = nil
+		add(capital(cmp.Or(e.Jobs, "all jobs")), *e.Before.P95WaitSeconds, *e.After.P95WaitSeconds, e.Waits)
+		bars = append(bars, ofTeams...)
+	}
+	return bars
+}
+
+// ofEffect leaves the choice to the reader.
+func (s *summing) ofEffect() Summary {
+	e := s.Brief.Effect
+	sum := Summary{Title: s.headline[0].Text, Chart: BarChart{Heading: headingOf(p95Metric), Metric: p95Metric, Basis: Simulated, Bars: s.timed(s.effectBars())}}
+	if s.matchesPoorly() {
+		sum.Chart = s.recordedChart()
+	}
+	if e.IsPlain && len(Only(s.headline, Decision)) == 1 && s.headline[0].Role == Decision {
+		sum.Title = s.effectTitle()
+	}
+
+	var gaining, losing []TeamChange
+	if teams := s.Brief.Teams; teams != nil && teams.IsOfWhatIf {
+		gaining, losing = teams.with(Gains), teams.with(Loses)
+	}
+	if gaining != nil {
+		sum.add(GainsPoint, s.onTeams(gaining, "gains"))
+	}
+	if losing != nil {
+		sum.add(LosesPoint, s.onTeams(losing, "loses"))
+	} else if e.IsPlain && s.Brief.Teams != nil && s.Brief.Teams.IsOfWhatIf {
+		sum.add(LosesPoint, s.onNoLoser())
+	}
+
+	overall := Texts(Only(s.headline[1:], Decision, Figures))
+	if before, after := e.Before.P95WaitSeconds, e.After.P95WaitSeconds; e.IsPlain && before != nil && after != nil {
+		moves := map[int]string{-1: "falls", 0: "goes", 1: "rises"}[e.Waits] + " " + s.unit.fromTo(*before, *after)
+		if s.unit.number(*before) == s.unit.number(*after) {
+			moves = "stays at " + s.unit.words(*after)
+		}
+		overall = []string{fmt.Sprintf("The wait of %s %s.", cmp.Or(e.Jobs, "all jobs together"), moves)}
+		if len(gaining) == 1 && len(losing) == 1 && e.Waits > 0 {
+			const format = "The change pays only if the time of %s matters more to you than the time of %s."
+			overall = append(overall, fmt.Sprintf(format, text.OneLine(gaining[0].Team), text.OneLine(losing[0].Team)))
+		}
+	}
+	sum.add(OverallPoint, overall...)
+	sum.add(RiskPoint, s.risks()...)
+	return sum
+}
+
+// effectTitle says whether the waits get longer or shorter overall.
+func (s *summing) effectTitle() string {
+	e := s.Brief.Effect
+	ofAction, ofChange := "makes no clear difference to the waits overall", "the waits do not clearly change overall"
+	switch {
+	case e.Waits*e.Delays < 0:
+		ofAction, ofChange = "makes some waits shorter and others longer", "some waits get shorter and others longer"
+	case e.Waits > 0:
+		ofAction, ofChange = "makes waits longer overall", "waits get longer overall"
+	case e.Waits < 0:
+		ofAction, ofChange = "makes waits shorter overall", "waits get shorter overall"
+	case e.Delays > 0:
+		ofAction, ofChange = "makes jobs end later overall", "jobs end later overall"
+	case e.Delays < 0:
+		ofAction, ofChange = "makes jobs end sooner overall", "jobs end sooner overall"
+	}
+
+	clause := "with " + e.Change + ", " + ofChange
+	if e.Action != "" {
+		clause = e.Action + " " + ofAction
+	}
+	if s.matchesPoorly() {
+		clause = "in the simulation, " + clause
+	}
+	return s.Brief.WhatIf.without(s.Brief.EffectNames).begin(Decision.OfClause(clause))[0].Text
+}

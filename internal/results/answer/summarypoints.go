@@ -1,0 +1,248 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file has the sentences that the summaries of several kinds of decision share.
+
+// everydayChanges have the action and the effect of the changes that sites most often need. Each is only a setting of the scheduler.
+var everydayChanges = map[string]struct{ action, effect string }{
+	"packing":   {"turn on packing", "Packing fills the nodes one by one, so that whole nodes stay free for large jobs."},
+	"borrowing": {"let teams borrow idle GPUs", "With borrowing, a team may use the quota that other teams leave idle."},
+}
+
+// hasOnlySettings reports whether all changes of the ruling are everydayChanges. Without Kueue or the like, borrowing takes more than a setting.
+func (s *summing) hasOnlySettings() bool {
+	lacksQueues := s.ruling.Policy == "per-pod" || s.ruling.Policy == "native-gang"
+	isOther := func(change string) bool {
+		return everydayChanges[change].action == "" || change == "borrowing" && lacksQueues
+	}
+	return len(s.ruling.Changes) > 0 && !slices.ContainsFunc(s.ruling.Changes, isOther)
+}
+
+// action is an imperative clause with the changes of the ruling. It is "" if there are none, or if they have no words.
+func (s *summing) action() string {
+	if !s.hasOnlySettings() {
+		return s.review.Action
+	}
+	return text.List(lists.Map(s.ruling.Changes, func(change string) string { return everydayChanges[change].action }))
+}
+
+// onChanges says what the changes of the ruling do, the last one first.
+func (s *summing) onChanges() (sentences []string) {
+	for _, change := range slices.Backward(s.ruling.Changes) {
+		sentences = append(sentences, everydayChanges[change].effect)
+	}
+	return sentences
+}
+
+// onSettingsCost is the sentence on changes that buy nothing.
+func (s *summing) onSettingsCost() string {
+	switch {
+	case !s.hasOnlySettings():
+		return "It needs no new nodes."
+	case len(s.ruling.Changes) == 1:
+		return "It needs no new nodes, and is one setting of the scheduler."
+	}
+	return "It needs no new nodes, only other settings of the scheduler."
+}
+
+func (s *summing) money(amount float64) string { return tableprint.Money(amount, s.review.Currency) }
+
+// onPurchaseCost is "" unless the ruling buys nodes that have a price.
+func (s *summing) onPurchaseCost() string {
+	toBuy := s.ruling.NodesToBuy
+	if toBuy == nil || *toBuy == 0 || s.review.Cost == nil || s.review.Mix != "" || s.Brief.Schedule.IsDecision() {
+		return ""
+	}
+	return fmt.Sprintf(text.Plural(*toBuy, "The %s costs %s a month.", "The %s cost %s a month."), text.Count(*toBuy, "new node"), s.money(*s.review.Cost))
+}
+
+// onWaiting says why the logged jobs waited. It is nil unless the log shows that.
+func (s *summing) onWaiting() []string {
+	check := s.Brief.Check
+	parts := WaitingParts(check)
+	if parts == nil {
+		return nil
+	}
+
+	share := percent(parts[0].Share)
+	switch w := check.Waiting; {
+	case parts[0].Share == w.QuotaShare && check.BusyShare > 0:
+		return []string{fmt.Sprintf("Team quotas caused %s of the waiting, while the cluster was %s busy.", share, percent(check.BusyShare))}
+	case parts[0].Share == w.NodesShare:
+		return []string{fmt.Sprintf("A lack of free GPUs caused %s of the waiting.", share)}
+	case s.isMostlyUnexplained():
+		return []string{fmt.Sprintf("For %s of the waiting, the log shows no lack of GPUs, so more nodes may not help.", share)}
+	}
+	return []string{fmt.Sprintf("In the log, %s of the waiting was %s.", share, parts[0].Label)}
+}
+
+func (s *summing) isMostlyUnexplained() bool {
+	parts := WaitingParts(s.Brief.Check)
+	return parts != nil && parts[0].isUnexplained
+}
+
+// onSearch says where to look if the log does not show why its jobs waited. It may be "".
+func (s *summing) onSearch() string {
+	if !RestLeads(s.Brief.Check) {
+		return ""
+	}
+	return "Look for what a log cannot show, such as limits, dependencies or nodes out of service."
+}
+
+// onRise is "" unless demand rose at the end of the log.
+func (s *summing) onRise() string {
+	t := s.Brief.Scope.Trend
+	if !t.IsRising() {
+		return ""
+	}
+	return fmt.Sprintf("Demand rose from %s GPUs to %s in the last four weeks%s.", text.Number(t.Earlier, 0), text.Number(t.Recent, 0), sourceOf(t))
+}
+
+// reservations returns the sentences that limit the headline, apart from those that a summary has in other words.
+func (s *summing) reservations() (sentences []string) {
+	trend := s.Brief.Scope.Trend
+	for _, own := range Only(s.headline[min(1, len(s.headline)):], Reservation) {
+		isOfRise := s.isPlain() && trend.IsRising() && strings.Contains(own.Text, riseOf(trend))
+		if !isOfRise && own.Text != s.QuotaAction() && s.holds.Test(own.Code) == nil {
+			sentences = append(sentences, cmp.Or(s.review.InOtherWords[own.Text], own.Text))
+		}
+	}
+	return sentences
+}
+
+// risks returns the sentences for the point Risk, the weightiest first. chances are those on a future month.
+func (s *summing) risks(chances ...string) []string {
+	risks := lists.Map(s.holds.InHeadline(), s.onTest)
+	if s.matchesPoorly() {
+		risks = slices.Insert(risks, min(1, len(risks)), "The simulation does not reproduce the recorded waits well, so its forecasts are unsure.")
+	}
+	if s.review.IsNewCluster {
+		risks = append(risks, "The jobs are made up, and real jobs may need more.")
+	}
+	risks = slices.Concat(risks, s.reservations(), s.review.Savings, chances)
+
+	if teams := s.Brief.Teams; teams != nil && !teams.IsOfWhatIf && !s.matchesPoorly() {
+		if losers := teams.with(Loses); losers != nil {
+			risks = append(risks, s.onTeams(losers, "loses"))
+		}
+	}
+	if grave := s.Doubts().OfWeight(notice.MayReverse).Without(notice.MayPack); risks == nil && len(grave) > 0 { // the point First has that
+		return SentencesOf(grave[0].ForPage())[:1]
+	}
+	return risks
+}
+
+// onTest words a test that the headline names.
+func (s *summing) onTest(t Held) string {
+	opening, noun := capital(t.Clause), s.nounFor(t.Metric)
+	missesBound := t.Outcome == metrics.Fails && t.Instead == "" && t.Seconds != nil && *t.Seconds > s.holds.BoundSeconds
+	switch isOfSize := s.holds.Decision.IsOfSize(); {
+	case isOfSize && missesBound && t.Code == notice.LastWeeks:
+		return fmt.Sprintf("The %s was %s in the last four weeks, and that may be the new normal.", noun, s.unit.words(*t.Seconds))
+	case isOfSize && missesBound && t.Nodes == nil && !s.holds.LacksGrowth && !s.matchesPoorly():
+		return fmt.Sprintf("%s, the %s would be %s, which misses the target.", opening, noun, s.unit.words(*t.Seconds))
+	case isOfSize && missesBound && t.Nodes == nil:
+		return opening + ", the cluster would miss the target."
+	case isOfSize || t.Instead != "":
+		return s.holds.Sentence(t)
+	case s.holds.Decision == metrics.EffectMeasured:
+		return opening + ", the change has the opposite effect."
+	}
+	return opening + ", this advice does not hold."
+}
+
+// preparations returns the steps that precede the decision.
+func (s *summing) preparations() (steps []string) {
+	if s.isMostlyUnexplained() {
+		return append([]string{"Find out why jobs waited."}, s.onWaiting()...)
+	}
+	if toBuy := s.ruling.NodesToBuy; toBuy != nil && *toBuy > 0 {
+		steps = append(steps, s.QuotaAction())
+	}
+
+	if guesses := lists.Map(s.premises(), func(premise string) string { return cmp.Or(everydayPremises[premise], premise) }); guesses != nil {
+		steps = append(steps, "Confirm that "+strings.Join(guesses, ", and that ")+".")
+	}
+	if inferredIn(s.Findings).EvidentQuotas() != "" {
+		steps = append(steps, "Check the teams' quotas, which were inferred from the log.")
+	}
+	return steps
+}
+
+// premises returns the guesses about the site on which the decision rests, apart from its quotas.
+func (a *Answer) premises() []string {
+	onQuotas := inferredIn(a.Findings).QuotaPremise()
+	return lists.Filter(lists.Distinct(a.Brief.Premises), func(premise string) bool { return premise != QuotasGrow && premise != onQuotas })
+}
+
+var everydayPremises = map[string]string{
+	metrics.PodsAreSpread:  "packing is off today",
+	metrics.NodesAreShared: "all teams can use the same nodes",
+}
+
+// with returns the teams that have an outcome, the largest change first.
+func (t *Teams) with(outcome TeamOutcome) []TeamChange {
+	return lists.Filter(t.Changes, func(c TeamChange) bool { return c.Outcome == outcome })
+}
+
+// waitShows reports whether the p95 wait of a team moves as its outcome says, which goes by the job delay.
+func (c TeamChange) waitShows() bool {
+	before, after := c.Today.P95WaitSeconds, c.After.P95WaitSeconds
+	if before == nil || after == nil || c.MoreUndoneJobs != 0 || c.EndsJobsEarly || c.IsShort {
+		return false
+	}
+	return !(Change{Time(*before), Time(*after)}).IsNone() && *after > *before == (c.Outcome == Loses)
+}
+
+// onTeams is a sentence on some teams with one outcome, of which it names the first. verb is "gains" or "loses".
+func (s *summing) onTeams(teams []TeamChange, verb string) string {
+	c := teams[0]
+	name, moves := "team "+text.OneLine(c.Team), "falls"
+	if c.Outcome == Loses {
+		moves = "rises"
+	}
+
+	var clause string
+	switch before, after := c.Today.JobDelaySeconds, c.After.JobDelaySeconds; {
+	case c.IsShort:
+		clause = fmt.Sprintf("at least %s of the work of %s no longer fits", leastPercent(*c.WorkNotFitting), name)
+	case c.MoreUndoneJobs > 0:
+		clause = fmt.Sprintf("%s has %s", name, text.CountOf(c.MoreUndoneJobs, "more job that never finishes", "more jobs that never finish"))
+	case c.MoreUndoneJobs < 0:
+		clause = fmt.Sprintf("%s finishes %s", name, text.Count(-c.MoreUndoneJobs, "more job"))
+	case c.EndsJobsEarly:
+		clause = "some jobs of " + name + " end early"
+	case c.waitShows():
+		clause = fmt.Sprintf("the wait of %s %s %s", name, moves, s.unit.fromTo(*c.Today.P95WaitSeconds, *c.After.P95WaitSeconds))
+	case before != nil && after != nil:
+		clause = fmt.Sprintf("the average delay of %s %s %s", name, moves, s.unit.fromTo(*before, *after))
+	default:
+		clause = name + " " + verb
+	}
+	if others := len(teams) - 1; others > 0 {
+		clause += ", and " + text.CountOf(others, "more team "+verb, "more teams "+strings.TrimSuffix(verb, "s"))
+	}
+	return text.Sentence(clause)
+}
+
+// onNoLoser is "" unless all teams were measured, and none of them loses or may lose.
+func (s *summing) onNoLoser() string {
+	teams := s.Brief.Teams
+	isInDoubt := func(c TeamChange) bool { return c.Outcome == Loses || c.MayLose || c.IsUnknown }
+	if teams == nil || teams.Lacking > 0 || s.matchesPoorly() || slices.ContainsFunc(teams.Changes, isInDoubt) {
+		return ""
+	}
+	return "No team clearly loses."
+}

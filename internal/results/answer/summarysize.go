@@ -1,0 +1,271 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file sums up a decision on the number of nodes, and a schedule of purchases.
+
+// sides returns the option that the decision is set against, and the decided one. Either may be nil.
+func (s *summing) sides() (before, after *Row) {
+	options := s.review.Options
+	// The gain of a plan for a what-if is over that what-if, and today's wait may be far shorter than both.
+	before = lists.Find(options, func(row *Row) bool { return row.Kind == WhatIfRow && !row.Advised })
+	return cmp.Or(before, lists.Find(options, func(row *Row) bool { return row.IsBase })), AdvisedRow(options, s.ruling)
+}
+
+// gain words the fall of the chart's figure by the decision, as "the wait from 18 to 2.8 hours". It is "" if the slide cannot show one.
+func (s *summing) gain() string {
+	before, after := s.sides()
+	from, to := s.figureOf(before), s.figureOf(after)
+	if from == nil || to == nil || s.metric == "" || s.matchesPoorly() || *to >= *from || s.unit.number(*from) == s.unit.number(*to) {
+		return ""
+	}
+	if s.boundOf(after) != "" {
+		return fmt.Sprintf("the %s from %s to at most %s", nounOf(s.metric), s.unit.words(*from), s.unit.words(*to))
+	}
+	return fmt.Sprintf("the %s %s", nounOf(s.metric), s.unit.fromTo(*from, *to))
+}
+
+// goal follows "a chance of". It names today's figure if that misses the target.
+func (s *summing) goal() string {
+	before, _ := s.sides()
+	today, bound := s.figureOf(before), s.review.BoundSeconds
+	switch {
+	case bound == 0:
+		return "meeting the target"
+	case today == nil || *today <= bound || s.boundOf(before) != "" || s.matchesPoorly():
+		return fmt.Sprintf("keeping the %s within %s", nounOf(s.metric), s.unit.exact(bound))
+	}
+	return fmt.Sprintf("cutting the %s from %s to %s", nounOf(s.metric), s.unit.number(*today), s.unit.exact(bound))
+}
+
+// chance returns that of the ruling's size. A size that buys nothing may have spare nodes, so only its low end is known.
+func (s *summing) chance(buys bool) Chance {
+	switch low := s.ruling.Chance; {
+	case low == nil:
+		return Chance{}
+	case s.review.Chance.Low == *low:
+		return s.review.Chance
+	case buys:
+		return Chance{*low, *low}
+	default:
+		return Chance{Low: *low}
+	}
+}
+
+func (s *summing) ofSize() Summary {
+	toBuy, action := *s.ruling.NodesToBuy, ""
+	makesChanges := s.ruling.Kind == MakeChanges || s.ruling.Kind == ChangeAndBuy
+	if makesChanges {
+		action = s.action()
+	}
+	if makesChanges && action == "" || toBuy == 0 && !makesChanges && s.ruling.Kind != Keep {
+		return s.ofHeadline()
+	}
+
+	sum := Summary{Title: s.title(s.sizeTitle(action)), Chart: s.chart()}
+	chance := s.chance(toBuy > 0)
+	var onChance []string
+	if toBuy == 0 && chance != (Chance{}) || s.ruling.BuyAfter == AfterChanges && chance != (Chance{}) { // otherwise the title has it
+		onChance = []string{fmt.Sprintf("A future month has %s of meeting the target.", chance.asObject())}
+	}
+	if r := s.ruling; r.HasSaferSize() {
+		onChance = append(onChance, s.onSafer(r.SaferToBuy(), s.review.SaferCost, r.ChanceWithHeadroom))
+	}
+
+	if onChance == nil && chance != (Chance{}) {
+		onChance = []string{"A future month has other jobs, and a busier one can miss the target."}
+	}
+
+	first := s.preparations()
+	if stage := s.review.FirstStage; stage > 0 {
+		first = slices.Insert(first, 0, fmt.Sprintf("You may buy %d of the nodes as a first stage, and then measure again.", stage))
+	}
+
+	switch {
+	case s.ruling.Kind == Keep:
+		sum.add(WhyPoint, s.onKeptWait(), s.onRise())
+	case toBuy == 0:
+		sum.add(WhyPoint, slices.Concat(s.onWaiting(), s.onChanges())...)
+		sum.add(CostPoint, s.onSettingsCost(), s.onSparedPurchase())
+	default:
+		sum.add(WhyPoint, s.reasonsToBuy()...)
+		sum.add(CostPoint, s.onTotal(), cmp.Or(s.onPurchaseCost(), "No price was given for the nodes."))
+	}
+	sum.add(RiskPoint, s.risks(onChance...)...)
+	sum.add(FirstPoint, first...)
+	return sum
+}
+
+// sizeTitle is a clause with the action and what it brings. action has the changes of the scheduler, and may be "".
+func (s *summing) sizeTitle(action string) string {
+	toBuy := *s.ruling.NodesToBuy
+	purchase := "buy " + cmp.Or(s.review.Purchase, text.Count(toBuy, "node"))
+	failing := lists.Find(s.holds.InHeadline(), func(t *Held) bool { return t.Outcome == metrics.Fails })
+
+	switch {
+	case s.ruling.Kind == Keep && failing != nil && failing.Code == notice.LastWeeks:
+		return "buy nothing yet, but watch the waits: the last four weeks missed the target"
+	case s.ruling.Kind == Keep && failing != nil:
+		return "buy nothing yet: the cluster meets the target, but not " + failing.Clause
+	case s.ruling.Kind == Keep:
+		return "buy nothing, because the cluster meets the target as it is"
+	case toBuy == 0 && failing != nil:
+		return fmt.Sprintf("%s. That meets the target without new nodes, but not %s", action, failing.Clause)
+	case toBuy == 0 && s.gain() != "":
+		return fmt.Sprintf("%s, and buy no nodes. That should cut %s", action, s.gain())
+	case toBuy == 0:
+		return action + ", and buy no nodes"
+	case s.ruling.BuyAfter == AfterChanges:
+		return fmt.Sprintf("first %s, and %s only if jobs then still wait too long", cmp.Or(action, s.review.Action, "change the scheduler's settings"), purchase)
+	}
+
+	if action != "" {
+		purchase = action + ", and " + purchase
+	}
+	if chance := s.chance(true); chance != (Chance{}) {
+		return fmt.Sprintf("%s, for %s of %s", purchase, chance.asObject(), s.goal())
+	}
+	if gain := s.gain(); gain != "" {
+		return fmt.Sprintf("%s, which would have cut %s", purchase, gain)
+	}
+	return purchase
+}
+
+// onKeptWait sets the wait of a cluster that stays as it is against its target. It may be "".
+func (s *summing) onKeptWait() string {
+	_, kept := s.sides()
+	wait, verb := s.figureOf(kept), "is"
+	if s.WhatIfChanges() == nil && s.review.RecordedSeconds != nil {
+		wait, verb = s.review.RecordedSeconds, "was"
+	} else if s.matchesPoorly() {
+		return ""
+	}
+	if wait == nil || s.review.BoundSeconds == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Over the whole period the %s %s %s, and the target is %s.", nounOf(s.metric), verb, s.unit.words(*wait), s.unit.exact(s.review.BoundSeconds))
+}
+
+func (s *summing) reasonsToBuy() []string {
+	reasons := []string{s.onRise()}
+	if !s.isMostlyUnexplained() && s.WhatIfChanges() == nil { // the point First has that
+		reasons = append(reasons, s.onWaiting()...)
+	}
+	if gain := s.gain(); gain != "" && s.ruling.Kind == Buy {
+		reasons = append(reasons, fmt.Sprintf("In the simulation, the purchase cuts %s.", gain))
+	}
+	return reasons
+}
+
+func (s *summing) onTotal() string {
+	if s.ruling.Nodes == nil {
+		return ""
+	}
+	return fmt.Sprintf("The cluster grows to %s.", text.Count(*s.ruling.Nodes, "node"))
+}
+
+// onSparedPurchase says what today's settings would need. It may be "".
+func (s *summing) onSparedPurchase() string {
+	row := lists.Find(s.review.Options, func(row *Row) bool { return row.Kind == PurchaseRow })
+	if row == nil || s.ruling.Nodes == nil || row.Nodes <= *s.ruling.Nodes || s.matchesPoorly() {
+		return ""
+	}
+	nodes := text.Count(row.Nodes-*s.ruling.Nodes, "more node")
+	if row.AddedCost == nil {
+		return fmt.Sprintf("Without that change, you would need %s.", nodes)
+	}
+	return fmt.Sprintf("Without that change, you would need %s, for %s a month.", nodes, s.money(*row.AddedCost))
+}
+
+// onSafer words the whole purchase with headroom. Its cost and its chance may be nil.
+func (s *summing) onSafer(toBuy int, cost, chance *float64) string {
+	if toBuy <= 0 {
+		return ""
+	}
+	purchase := text.Count(toBuy, "node")
+	if cost != nil {
+		purchase += ", for " + s.money(*cost) + " a month"
+	}
+	if chance == nil || s.ruling.Chance == nil || *chance <= *s.ruling.Chance {
+		return fmt.Sprintf("To be safer in a busier month, buy %s.", purchase)
+	}
+	return fmt.Sprintf("For %s, buy %s.", Chance{*chance, *chance}.asObject(), purchase)
+}
+
+func (s *summing) ofSchedule() Summary {
+	months := lists.Filter(s.Brief.Scope.Purchases, func(p DatedPurchase) bool { return p.Nodes != nil && p.NodesToBuy != nil })
+	action := ""
+	makesChanges := s.ruling.Kind == MakeChanges || s.ruling.Kind == ChangeAndBuy
+	if makesChanges {
+		action = s.action()
+	}
+	if len(months) == 0 || makesChanges && action == "" { // a stored result may have been edited
+		return s.ofHeadline()
+	}
+
+	schedule := &Schedule{Rows: months, Today: *months[0].Nodes - *months[0].NodesToBuy}
+	orders, last := schedule.orders(minimumOf), months[len(months)-1]
+	total, chance := *last.Nodes-schedule.Today, s.chance(*months[0].NodesToBuy > 0)
+
+	// 1. The title has the whole purchase, and the date by which it begins.
+	purchase := "buy no nodes up to and including " + monthOf(last)
+	switch {
+	case len(orders) == 1:
+		purchase = "buy " + schedule.inWords(orders)
+	case len(orders) > 1:
+		purchase = fmt.Sprintf("buy %s in steps, the first %d by %s", text.Count(total, "node"), orders[0].nodes, schedule.dayOf(orders[0].by))
+	}
+	if chance != (Chance{}) {
+		purchase += fmt.Sprintf(", for %s of %s", chance.asObject(), s.goal())
+	}
+	if action != "" {
+		purchase = action + ", and " + purchase
+	}
+	sum := Summary{Title: s.title(purchase)}
+
+	// 2. The chart has the two sizes of the last month.
+	withChance := func(label string, c Chance) string {
+		if c == (Chance{}) {
+			return label
+		}
+		return label + ", with " + c.asObject()
+	}
+	sum.Chart = BarChart{Heading: "Nodes needed in " + monthOf(last), Basis: Simulated, Bars: []Bar{
+		nodesBar("Today", TodayBar, schedule.Today), nodesBar(withChance("The minimum", chance), AdvisedBar, *last.Nodes),
+	}}
+	var onSafer []string
+	if safer := last.NodesWithHeadroom; safer != nil && *safer > *last.Nodes {
+		label := "The safer size"
+		if c := last.ChanceWithHeadroom; c != nil {
+			label = withChance(label, Chance{*c, *c})
+		}
+		sum.Chart.Bars = append(sum.Chart.Bars, nodesBar(label, OptionBar, *safer))
+		onSafer = []string{"The minimum has no room for a busier month.", s.onSafer(*safer-schedule.Today, last.AddedCostWithHeadroom, last.ChanceWithHeadroom)}
+		if total == 0 {
+			onSafer = onSafer[1:]
+		}
+	}
+
+	// 3. The points have the growth, which no log shows.
+	growth := fmt.Sprintf("The plan assumes that demand reaches %s times today's by the end of %s.", text.Number(last.Demand, 2), monthOf(last))
+	sum.add(WhyPoint, s.onRise(), growth)
+	if total > 0 && last.AddedCost != nil {
+		sum.add(CostPoint, fmt.Sprintf("Once you have bought all of them, the new nodes cost %s a month.", s.money(*last.AddedCost)))
+	}
+	sum.add(RiskPoint, s.risks(onSafer...)...)
+	first := s.preparations()
+	if len(orders) > 1 {
+		first = append(first, "Allow for the time of delivery, since you need "+schedule.inWords(orders)+".")
+	}
+	sum.add(FirstPoint, first...)
+	return sum
+}

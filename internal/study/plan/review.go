@@ -1,0 +1,115 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise"
+)
+
+// review returns what the slides need of a plan, beyond its brief.
+func (p *Plan) review() answer.Review {
+	r := answer.Review{Log: p.Log, IsNewCluster: p.IsWhole, Currency: p.Currency, Metric: p.Metric, BoundSeconds: p.Bound}
+	r.RecordedSeconds, r.Action, r.Options = p.Today.Recorded, cmp.Or(p.Action, actionOf(p.Changes)), p.options()
+	r.IsPlain = p.Mix == nil && p.AfterRemedy == nil && !p.hasRemedy()
+	if p.WhatIf != nil {
+		r.WhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords)
+	}
+
+	if len(p.Changes) > 0 && (p.MakesChanges() || p.ChangedToday() != nil) {
+		r.Changes = lists.Map(p.Changes, func(c advise.Advice) answer.Step { return answer.Step{When: answer.Now, What: c.Text} })
+		r.Changes[len(r.Changes)-1].Losers = p.losersInWords()
+	}
+	if p.MakesChanges() {
+		r.Losses = p.losses()
+	}
+
+	r.GrowsQuotas, r.SaferQuotas, r.MayWait, r.Savings = p.QuotasGrow, p.HeadroomQuotas.Clause(), p.TriesChangesFirst(), p.savingsInWords()
+	if p.After != nil {
+		r.Chance = p.Odds.Of(p.After.Nodes)
+	}
+	if p.Choice != nil {
+		r.Purchase = p.Choice.Owned.Purchase()
+	}
+	if p.Cost != nil {
+		r.Cost = &p.Cost.Amount
+	}
+	if p.HeadroomCost != nil {
+		r.SaferCost = &p.HeadroomCost.Amount
+	}
+	if p.FirstStage != nil {
+		r.FirstStage = p.FirstStage.Nodes - p.Nodes.Today
+	}
+	if p.Mix != nil && p.Mix.Cheapest != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil {
+		r.Mix = fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)
+	}
+	return r
+}
+
+// options returns today's cluster, the decided one, the safer one and the purchase that the changes spare. A plan that decides on no size
+// has its other rows instead.
+func (p *Plan) options() []answer.Row {
+	if p.IsWhole {
+		return nil
+	}
+	rows := lists.Map(p.sizeRows(p.withHeadroomRow(p.shownSizes())), func(row answer.SizeRow) answer.Row { return row.Row })
+	decides := slices.ContainsFunc(rows, func(row answer.Row) bool { return row.Advised })
+	kinds := []answer.RowKind{answer.WhatIfRow, answer.HeadroomRow, answer.PurchaseRow, answer.RecommendedRow}
+	options := answer.KeyRows(lists.Filter(rows, func(row answer.Row) bool {
+		return row.IsBase || row.Advised || row.Nodes >= p.Nodes.Today && (!decides || slices.Contains(kinds, row.Kind))
+	}))
+
+	for i, row := range options {
+		switch {
+		case row.Kind == answer.WhatIfRow:
+			options[i].Name = "With the what-if, and nothing else"
+		case row.IsBase:
+			options[i].Name = strings.TrimSuffix(text.Sentence(row.Name), ".")
+		case row.Kind == answer.PurchaseRow && p.MakesChanges():
+			options[i].Name = "With " + text.Count(row.Nodes-p.Nodes.Today, "more node") + " instead"
+		default:
+			options[i].Name = "With " + row.Name
+		}
+	}
+	return options
+}
+
+// savingsInWords says for which jobs a plan mainly buys its nodes, if those are few.
+func (p *Plan) savingsInWords() []string {
+	need := func(toBuy int) string {
+		if toBuy == 0 {
+			return "no new nodes"
+		}
+		return "only " + text.Count(toBuy, "new node")
+	}
+	switch class := p.SlowClass; {
+	case p.Burst != nil:
+		return []string{fmt.Sprintf("Without one burst of %s, you would need %s.", text.Count(p.Burst.Jobs, "job"), need(p.Burst.ToBuy))}
+	case class != nil && !class.IsUnsized:
+		return []string{fmt.Sprintf("If %s need not meet the target, you need %s.", class.Name, need(class.ToBuy))}
+	}
+	return nil
+}
+
+func (p *Plan) losersInWords() string { return text.Few(lists.Map(p.Losers, metrics.Loser.Label), 2) }
+
+// losses says what the changes cost beside the waits of the teams. It may be "".
+func (p *Plan) losses() string {
+	var sentences []string
+	if len(p.Losers) > 0 {
+		sentences = append(sentences, "On today's nodes, the change delays these jobs: "+p.losersInWords()+".")
+	}
+	if q := p.Requeues; q != nil && q.After >= q.Before+1 && ranking.DifferByATenth(q.Before, q.After) {
+		const format = "With the change, jobs are sent back to the queue %s times on today's nodes, instead of %s."
+		sentences = append(sentences, fmt.Sprintf(format, text.Number(q.After, 0), text.Number(q.Before, 0)))
+	}
+	return strings.Join(sentences, " ")
+}
