@@ -44,7 +44,7 @@ func TestEveryKindMakesASlide(t *testing.T) {
 					t.Fatalf("error = %v, want one only for a kind that the folder does not support", err)
 				}
 				for i, page := range pages {
-					if showsHeadline := i == 0 && (kind == plots.AnswerKind || kind == plots.ReviewKind); showsHeadline {
+					if showsHeadline := i == 0 && kind == plots.AnswerKind || i == 1 && kind == plots.ReviewKind; showsHeadline {
 						expectFiguresOfBrief(t, page, brief) // another title may quote its own chart
 					}
 					expectReadable(t, page)

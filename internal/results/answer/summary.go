@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -184,6 +185,9 @@ func (s *summing) footOf(c BarChart) string {
 		return "The chart has the recorded figures of " + jobs + "."
 	case Estimated:
 		return "Today's wait is recorded. The other figures are estimates, from a simulation of " + jobs + "."
+	}
+	if s.Brief.Check == nil && notice.List(s.Findings).Has(notice.NoRecord) {
+		return "The figures come from a simulation of " + jobs + ". The log has no waits to check them against."
 	}
 	return "The figures come from a simulation of " + jobs + "."
 }

@@ -80,6 +80,17 @@ func TestTheRiskOfAPurchaseIsAFailingTestButNeverMoreDemand(t *testing.T) {
 	}
 }
 
+func TestAFailingTestIsARiskEvenIfItsWaitIsOverstated(t *testing.T) {
+	test := Held{Code: notice.MoreDemand, Clause: "under CLAUSE", Outcome: metrics.Fails, Metric: p95Metric, Seconds: new(9 * 3600.0), IsOverstated: true}
+	s := purchaseOfFour(func(b *Brief, _ *Review) {
+		b.Ruling = Ruling{Kind: MakeChanges, Changes: []string{"borrowing"}, Nodes: new(12), NodesToBuy: new(0)}
+		b.Holds = &metrics.Holds{Decision: metrics.NodesKept, BoundSeconds: 6 * 3600, Tests: []Held{test}}
+	}).Summary()
+	if got := pointOf(s, RiskPoint); !strings.Contains(got, "CLAUSE") {
+		t.Errorf("risk = %q, want the test", got)
+	}
+}
+
 func TestASummaryKeepsTheConditionsOfItsDecision(t *testing.T) {
 	s := purchaseOfFour(func(b *Brief, r *Review) {
 		b.Sentences = append(b.Sentences, Reservation.Of("RESERVATION.")...)

@@ -44,7 +44,7 @@ func (s *summing) ofChoice() Summary {
 	sum := Summary{Title: s.title(action), Chart: s.chart()}
 	why := s.onChanges()
 	if slices.Contains(s.ruling.Changes, "borrowing") {
-		why = append(s.onWaiting(), why...)
+		why = append(s.onCause(), why...)
 	}
 	sum.add(WhyPoint, append(why, s.onSideEffect(before, after))...)
 	if isOfSettings {

@@ -88,6 +88,16 @@ func (s *summing) onWaiting() []string {
 	return []string{fmt.Sprintf("In the log, %s of the waiting was %s.", share, parts[0].Label)}
 }
 
+// onCause is onWaiting, or else says why GPUs stand idle in today's simulation. It may be nil.
+func (s *summing) onCause() []string {
+	today := lists.Find(s.review.Options, func(row *Row) bool { return row.IsBase })
+	if recorded := s.onWaiting(); recorded != nil || today == nil || today.Idle == nil || len(today.Idle.Causes) == 0 || s.matchesPoorly() {
+		return recorded
+	}
+	main := today.Idle.Causes[0]
+	return []string{fmt.Sprintf("GPUs stand idle while jobs wait, and %s of that time is due to %s.", percent(main.Share), main.Cause)}
+}
+
 func (s *summing) isMostlyUnexplained() bool {
 	parts := WaitingParts(s.Brief.Check)
 	return parts != nil && parts[0].isUnexplained
@@ -124,7 +134,11 @@ func (s *summing) reservations() (sentences []string) {
 
 // risks returns the sentences for the point Risk, the weightiest first. chances are those on a future month.
 func (s *summing) risks(chances ...string) []string {
-	risks := lists.Map(s.holds.InHeadline(), s.onTest)
+	tests := s.holds.InHeadline()
+	if worst := s.holds.Worst(); tests == nil && worst >= 0 && s.holds.Tests[worst].IsOverstated && s.holds.Tests[worst].Outcome == metrics.Fails {
+		tests = s.holds.Tests[worst : worst+1]
+	}
+	risks := lists.Map(tests, s.onTest)
 	if s.matchesPoorly() {
 		risks = slices.Insert(risks, min(1, len(risks)), "The simulation does not reproduce the recorded waits well, so its forecasts are unsure.")
 	}
@@ -149,6 +163,8 @@ func (s *summing) onTest(t Held) string {
 	opening, noun := capital(t.Clause), s.nounFor(t.Metric)
 	missesBound := t.Outcome == metrics.Fails && t.Instead == "" && t.Seconds != nil && *t.Seconds > s.holds.BoundSeconds
 	switch isOfSize := s.holds.Decision.IsOfSize(); {
+	case isOfSize && missesBound && t.IsOverstated && !s.matchesPoorly():
+		return fmt.Sprintf("%s, the %s could reach %s and miss the target, although the simulation probably overstates that.", opening, noun, s.unit.words(*t.Seconds))
 	case isOfSize && missesBound && t.Code == notice.LastWeeks:
 		return fmt.Sprintf("The %s was %s in the last four weeks, and that may be the new normal.", noun, s.unit.words(*t.Seconds))
 	case isOfSize && missesBound && t.Nodes == nil && !s.holds.LacksGrowth && !s.matchesPoorly():

@@ -94,7 +94,7 @@ func (s *summing) ofSize() Summary {
 	case s.ruling.Kind == Keep:
 		sum.add(WhyPoint, s.onKeptWait(), s.onRise())
 	case toBuy == 0:
-		sum.add(WhyPoint, slices.Concat(s.onWaiting(), s.onChanges())...)
+		sum.add(WhyPoint, slices.Concat(s.onCause(), s.onChanges())...)
 		sum.add(CostPoint, s.onSettingsCost(), s.onSparedPurchase())
 	default:
 		sum.add(WhyPoint, s.reasonsToBuy()...)

@@ -98,7 +98,7 @@ func (f *Finding) findLosses() {
 			if worst == nil {
 				continue
 			}
-			if worst.isTenant = key.Kind == metrics.ByTenant; worst.isTenant && tenantsAreUsers(c.Runs[0]) {
+			if worst.isTenant = key.Kind == metrics.ByTenant; worst.isTenant && TenantsAreUsers(c.Runs[0]) {
 				worst.Kind, worst.label = metrics.ByUser, (&metrics.Group{Kind: metrics.ByUser, Name: key.Name}).Label()
 			}
 			losses = append(losses, *worst)
@@ -114,8 +114,8 @@ func isSpared(team string, table *answer.Teams) bool {
 	return table != nil && slices.ContainsFunc(table.Changes, func(c answer.TeamChange) bool { return c.Team == team && c.Outcome != answer.Loses })
 }
 
-// tenantsAreUsers reports whether the teams of a run are its queues, and so none is a tenant of the log.
-func tenantsAreUsers(r *metrics.Run) bool {
+// TenantsAreUsers reports whether the teams of a run are its queues, and so none is a tenant of the log.
+func TenantsAreUsers(r *metrics.Run) bool {
 	return slices.ContainsFunc(r.Teams, func(t metrics.Team) bool {
 		return t.Name != "" && r.Group(metrics.ByTenant, t.Name) == nil && r.Group(metrics.ByQueue, t.Name) != nil
 	})

@@ -48,7 +48,7 @@ func (r Result) causes() *Slide {
 	c := plots.NewChart("Why GPUs are idle while jobs wait", "", sharesPanel("share of the idle GPU-hours, by cause", names, shares))
 	title := fmt.Sprintf("GPUs stand idle while jobs wait, and %s of that time is due to %s.", wholePercent(shares[0]), names[0])
 	setup := "These figures are simulated for " + base.Name + "."
-	if base.Kind == answer.RecordedRow {
+	if base.Kind == answer.RecordedRow || base.Name == answer.BaseLabel(false) {
 		setup = "These figures are simulated for today's cluster."
 	}
 	return &Slide{Kind: CausesSlide, Title: title, Words: setup, Chart: c, Terms: meaningsOf(idleHours, fragmentation, gang), Foot: r.subject()}

@@ -336,7 +336,11 @@ func (r Result) teams() *Slide {
 		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the last %d months.", len(months)))
 	}
 	words := plots.JoinSentences(onPeaks(months, r.rowNoun()), r.onBill(billed))
-	return &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Words: words, Chart: c, Terms: meaningsOf(p95Wait), Foot: foot}
+	s := &Slide{Kind: TeamsSlide, Title: teamsTitleOf(months, shown, r.rowNoun()), Words: words, Chart: c, Foot: foot}
+	if months.hasStarts() {
+		s.Terms = meaningsOf(p95Wait)
+	}
+	return s
 }
 
 // onPeaks explains how teams can wait for quotas that they use only in part. It is "" unless some team reached its quota.

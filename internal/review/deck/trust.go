@@ -65,8 +65,9 @@ func (r Result) trust() *Slide {
 	}
 	label := "Also"
 	switch worst := holds.Worst(); {
-	case worst >= 0 && (len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline()):
-		s.Title, s.Table.Bold = holds.Sentence(holds.Tests[worst]), []int{1 + worst}
+	case worst >= 0 && (holds.Tests[worst].Outcome == metrics.Fails || len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline()):
+		sentences := answer.SentencesOf(holds.Sentence(holds.Tests[worst]))
+		s.Title, s.Words, s.Table.Bold = sentences[0], plots.JoinSentences(append(sentences[1:], s.Words)...), []int{1 + worst}
 		if holds.Tests[worst].Code == notice.LastWeeks { // its sentence continues the headline
 			s.Title = "The target was met over the whole period, but not in the last four weeks."
 		}
@@ -146,7 +147,9 @@ func (r Result) risks() (shown, others notice.List) {
 	shown = doubts[:min(len(doubts), max(mostDoubts, grave+leastLesserDoubts))]
 
 	holds := r.Answer.Holds()
-	others = r.Answer.ForSlides().Doubts().Where(func(n notice.Note) bool { return !shown.Contains(n) && holds.Test(n.Code) == nil })
+	others = r.Answer.ForSlides().Doubts().Where(func(n notice.Note) bool {
+		return !shown.Contains(n) && holds.Test(n.Code) == nil && (n.Code != notice.NoRecord || !shown.Has(n.Code))
+	})
 	return shown, others
 }
 

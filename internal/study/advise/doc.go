@@ -22,5 +22,5 @@
 //   - Applying the advice: kueue_script.go writes Kueue's script, configfiles.go replaces whole configurations,
 //     kustomize.go makes a component for git, and stored.go saves the files.
 //   - The answer of advise: find.go builds that of answer.go. actions.go, sentences.go and notes.go word it, and
-//     brief.go and render.go print it.
+//     brief.go and render.go print it. review.go has what its slides need.
 package advise

@@ -105,7 +105,7 @@ func (p *Plan) losersInWords() string { return text.Few(lists.Map(p.Losers, metr
 func (p *Plan) losses() string {
 	var sentences []string
 	if len(p.Losers) > 0 {
-		sentences = append(sentences, "On today's nodes, the change delays these jobs: "+p.losersInWords()+".")
+		sentences = append(sentences, "On today's nodes, some groups of jobs still get slower: "+p.losersInWords()+".")
 	}
 	if q := p.Requeues; q != nil && q.After >= q.Before+1 && ranking.DifferByATenth(q.Before, q.After) {
 		const format = "With the change, jobs are sent back to the queue %s times on today's nodes, instead of %s."
