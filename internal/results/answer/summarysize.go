@@ -181,9 +181,9 @@ func (s *summing) onSparedPurchase() string {
 	}
 	nodes := text.Count(row.Nodes-*s.ruling.Nodes, "more node")
 	if row.AddedCost == nil {
-		return fmt.Sprintf("Without that change, you would need %s.", nodes)
+		return fmt.Sprintf("The alternative is %s.", nodes)
 	}
-	return fmt.Sprintf("Without that change, you would need %s, for %s a month.", nodes, s.money(*row.AddedCost))
+	return fmt.Sprintf("The alternative is %s, for %s a month.", nodes, s.money(*row.AddedCost))
 }
 
 // onSafer words the whole purchase with headroom. Its cost and its chance may be nil.
@@ -194,6 +194,9 @@ func (s *summing) onSafer(toBuy int, cost, chance *float64) string {
 	purchase := text.Count(toBuy, "node")
 	if cost != nil {
 		purchase += ", for " + s.money(*cost) + " a month"
+	}
+	if !s.Brief.Schedule.IsDecision() {
+		purchase += s.review.SaferQuotas
 	}
 	if chance == nil || s.ruling.Chance == nil || *chance <= *s.ruling.Chance {
 		return fmt.Sprintf("To be safer in a busier month, buy %s.", purchase)

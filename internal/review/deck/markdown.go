@@ -48,13 +48,14 @@ func Pictures(slides []*Slide) (pictures []*Picture) {
 		switch {
 		case s.Chart != nil:
 			c = new(s.Chart.Chart)
+			c.Title, c.Subtitle, c.Caption, c.Height = "", "", "", pictureHeight
 		case s.Summary != nil && s.Summary.Chart.Bars != nil:
 			c = &figure.Chart{Summary: summaryOf(s.Summary)}
 			c.Summary.Points = nil
 		default:
 			continue
 		}
-		c.Title, c.Subtitle, c.Caption, c.Width, c.Height = "", "", "", pictureWidth, pictureHeight
+		c.Width = pictureWidth
 		pictures = append(pictures, &Picture{Chart: c, slide: i, kind: s.Kind})
 	}
 	return pictures

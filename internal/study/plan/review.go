@@ -75,6 +75,8 @@ func (p *Plan) options() []answer.Row {
 			options[i].Name = strings.TrimSuffix(text.Sentence(row.Name), ".")
 		case row.Kind == answer.PurchaseRow && p.MakesChanges():
 			options[i].Name = "With " + text.Count(row.Nodes-p.Nodes.Today, "more node") + " instead"
+		case row.Kind == answer.HeadroomRow && !row.Advised:
+			options[i].Name = "With " + row.Name + ", to be safer"
 		default:
 			options[i].Name = "With " + row.Name
 		}
