@@ -71,7 +71,7 @@ func withTests(sentences, tests []Sentence) []Sentence {
 // InHeadline returns the tests that the headline names. The first is the worst risk of the decision.
 func (h Holds) InHeadline() []Held {
 	grave := lists.Filter(h.Tests, func(t Held) bool {
-		buysNothing := t.Outcome == metrics.Needless && t.Nodes != nil && *t.Nodes <= h.TodaysNodes
+		buysNothing := t.Outcome == metrics.Needless && t.Nodes != nil && *t.Nodes <= h.TodaysNodes && !h.LacksGrowth
 		return !h.IsAside && !h.isUntold(t) && !t.IsOverstated && (t.Outcome == metrics.Fails || buysNothing)
 	})
 	return grave[:min(len(grave), mostInHeadline)]

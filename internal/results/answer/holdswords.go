@@ -70,12 +70,12 @@ func (h Holds) onSize(opening string, t Held) string {
 		return fmt.Sprintf("%s, the %s is %s, which still meets the target.", opening, title, wait)
 	case t.Outcome == metrics.Needless && t.Nodes == nil:
 		return fmt.Sprintf("%s, today's settings meet the target too.", opening)
+	case t.Nodes != nil && (t.Outcome == metrics.Fails || h.LacksGrowth):
+		return fmt.Sprintf("%s, the target takes %s instead of %d.", opening, text.Count(*t.Nodes, "node"), h.Nodes)
 	case t.Outcome == metrics.Needless && *t.Nodes <= h.TodaysNodes:
 		return fmt.Sprintf("%s, the target takes %s instead of %d, so you need not buy any.", opening, text.Count(*t.Nodes, "node"), h.Nodes)
 	case t.Outcome == metrics.Needless:
 		return fmt.Sprintf("%s, you need to buy only %s, instead of %d.", opening, text.Count(*t.Nodes-h.TodaysNodes, "node"), h.Nodes-h.TodaysNodes)
-	case t.Nodes != nil:
-		return fmt.Sprintf("%s, the target takes %s instead of %d.", opening, text.Count(*t.Nodes, "node"), h.Nodes)
 	case t.IsOverstated:
 		return fmt.Sprintf("%s, the replay misses the target, with a %s of %s. That wait is probably too high, because your users seem to fit "+
 			"their jobs to the free GPUs, and the added jobs do not.", opening, title, wait)

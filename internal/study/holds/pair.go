@@ -2,7 +2,6 @@ package holds
 
 import (
 	"context"
-	"math"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -170,7 +169,7 @@ func (p *Pair) judge(subject *Subject, outcomes []study.Outcome) *metrics.Held {
 }
 
 // judgeEffect returns the figure of the headline that a test changes most, or else the given one. A figure can turn around, stop moving
-// clearly, or keep under half of its move.
+// clearly, or differ twofold.
 func (p *Pair) judgeEffect(held *metrics.Held, runs []*metrics.Run) *metrics.Held {
 	replayed := []*metrics.Run{p.Rows[0].Runs[0], p.Rows[1].Runs[0]}
 	for _, metric := range p.figures() {
@@ -184,7 +183,7 @@ func (p *Pair) judgeEffect(held *metrics.Held, runs []*metrics.Run) *metrics.Hel
 		case held.Outcome != metrics.StillHolds, (*own.Seconds-*own.OtherSeconds)/before > 0.5:
 		case now == 0:
 			own.Outcome, held = metrics.Needless, own
-		case ranking.DifferTwofold(math.Abs(before), math.Abs(now)):
+		case ranking.DifferTwofold(*Measured(metric, replayed...).Seconds, *own.Seconds):
 			own.Outcome, held = metrics.Shifts, own
 		}
 	}
