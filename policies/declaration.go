@@ -77,6 +77,7 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 		note := notice.Warning(notice.PolicyAssumes, "under %s, %s", label, sentence)
 		note.Policies = []string{label}
 		if strings.HasPrefix(sentence, notice.AssumesTimeLimit) {
+			note = note.WithRemedy(". ", "To try exact limits, give --set 'policies[%s].estimates=actual'", label)
 			note.Code = notice.DefaultTimeLimit
 		}
 		notes = append(notes, note)

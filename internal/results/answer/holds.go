@@ -16,7 +16,7 @@ type Held = metrics.Held
 // Holds has the tests of an answer's decision. The zero value has none.
 type Holds struct {
 	metrics.Holds
-	// IsAside says that the tests are for the advice on the scheduler's settings, while the headline answers another question.
+	// IsAside says that the headline answers another question than the tested decision does.
 	IsAside bool
 	// LacksGrowth says that the tests are for today's demand, while the headline has a schedule.
 	LacksGrowth bool
@@ -31,7 +31,8 @@ func (a *Answer) Holds() Holds {
 	if b.Holds == nil || !a.Decides() {
 		return Holds{}
 	}
-	return Holds{Holds: *b.Holds, IsAside: b.HoldsAreAside, LacksGrowth: b.Schedule.IsDecision()}
+	isAside := b.HoldsAreAside || b.EffectLeads && b.Holds.Decision != metrics.EffectMeasured
+	return Holds{Holds: *b.Holds, IsAside: isAside, LacksGrowth: b.Schedule.IsDecision()}
 }
 
 // Decides reports whether the headline has the command's own decision or effect, so that it is worth testing.
@@ -125,10 +126,15 @@ func (h Holds) tells(n notice.Note) bool {
 	if t == nil {
 		return n.Code == notice.LateWork && h.Test(notice.OtherStart) != nil
 	}
-	isOfSmallestSize := t.Code == notice.OtherStart && h.Decision == metrics.NodesKept && t.Outcome == metrics.StillHolds && n.Weight > notice.Background
-	isOfCells := h.IsAside && t.Code != notice.OtherStart && n.Text != h.Sentence(*t)
-	return !isOfSmallestSize && !isOfCells
+	nodesHold := h.Decision == metrics.NodesKept && (t.Outcome == metrics.StillHolds || t.Outcome == metrics.Shifts)
+	if t.Code == notice.OtherStart && nodesHold || t.Code != notice.OtherStart && h.leavesRowsUntested() {
+		return n.Text == h.Sentence(*t)
+	}
+	return true
 }
+
+// leavesRowsUntested reports whether the tests are only for the advice on the settings, beside other rows that keep their caveats.
+func (h Holds) leavesRowsUntested() bool { return h.IsAside && !h.Decision.IsOfSize() }
 
 // SettleFindings gives an answer the finding of each test, in place of the caveat on that guess. A second call changes nothing.
 func (a *Answer) SettleFindings() {
@@ -138,7 +144,7 @@ func (a *Answer) SettleFindings() {
 	}
 
 	limits, start := h.Test(notice.NoTimeLimits), h.DecidingStart()
-	limitsDecide := h.IsAside || limits != nil && h.weightOf(*limits) > notice.Background
+	limitsDecide := h.leavesRowsUntested() || slices.Contains(h.Untested, notice.NoTimeLimits) || limits != nil && h.weightOf(*limits) > notice.Background
 	isUntested := func(policy string) bool { return !slices.Contains(h.Policies, policy) }
 
 	kept := notice.List(a.Findings).Where(func(n notice.Note) bool { return !h.tells(n) })

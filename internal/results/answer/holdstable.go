@@ -39,7 +39,7 @@ func (h Holds) Grid() tableprint.Grid {
 		}
 	}
 	heading := HoldsHeading
-	if h.IsAside {
+	if h.leavesRowsUntested() {
 		heading = "Does the advice on the settings hold?"
 	}
 	add(heading, func(t Held) string { return t.Clause })

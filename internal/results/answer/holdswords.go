@@ -48,6 +48,8 @@ func (h Holds) Sentence(t Held) string {
 // onHolding sums up the tests that change nothing.
 func (h Holds) onHolding(clauses []string) string {
 	switch {
+	case h.IsAside && h.Decision.IsOfSize():
+		return fmt.Sprintf("The size of %s also holds %s.", text.Count(h.Nodes, "node"), listOfClauses(clauses))
 	case h.IsAside:
 		return fmt.Sprintf("The advice on the scheduler's settings also holds %s.", listOfClauses(clauses))
 	case h.LacksGrowth:
@@ -58,7 +60,7 @@ func (h Holds) onHolding(clauses []string) string {
 
 func (h Holds) onSize(opening string, t Held) string {
 	title, wait := metrics.Title(t.Metric), tableprint.RoundedWait(t.Seconds)
-	missesBound := t.Seconds != nil && *t.Seconds > h.BoundSeconds
+	missesBound := t.Seconds != nil && (*t.Seconds > h.BoundSeconds || t.Metric != h.Metric)
 	switch {
 	case t.Instead != "":
 		return fmt.Sprintf("%s, it costs less to %s.", opening, t.Instead)

@@ -38,6 +38,8 @@ type Opening struct {
 	Scope    Scope          `json:"scope,omitzero"`
 	Holds    *metrics.Holds `json:"holds,omitempty"`
 
+	HoldsAreAside bool `json:"holds_are_aside,omitempty"` // as in Brief
+
 	// A stored result is only shown as a page, which needs none of these.
 	Needless []notice.Code `json:"-"`
 	Ruling   Ruling        `json:"-"`
@@ -115,6 +117,7 @@ func (o *Opening) Brief() *Brief {
 		Schedule:  o.Schedule,
 		Holds:     o.Holds,
 
-		QuotaAction: o.QuotaAction,
+		QuotaAction:   o.QuotaAction,
+		HoldsAreAside: o.HoldsAreAside,
 	}
 }

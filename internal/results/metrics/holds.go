@@ -24,6 +24,8 @@ type Holds struct {
 	Names    []string `json:"names,omitempty"`
 
 	Tests []Held `json:"tests"`
+	// Untested has the codes of the tests that apply, but have not run or have no result.
+	Untested []notice.Code `json:"untested,omitempty"`
 }
 
 // A TestedDecision is the kind of decision that Holds is about.
@@ -63,7 +65,7 @@ type Held struct {
 	From    string `json:"from,omitempty"`    // the value of --from for the last four weeks
 
 	Cost         *float64 `json:"cost_of_30_days,omitempty"` // of all nodes, if some are rented
-	IsOverloaded bool     `json:"overloaded,omitempty"`
+	IsOverloaded bool     `json:"overloaded,omitempty"`      // for ChangesChosen, the cluster without the changes is
 	// IsOverstated says that the test adds copied jobs to a log whose users fit their jobs to the free GPUs.
 	IsOverstated bool `json:"overstated,omitempty"`
 }
@@ -90,10 +92,17 @@ func (h *Holds) Test(code notice.Code) *Held {
 	return nil
 }
 
-// DecidingStart returns the test of the other start if that changes the decision or its figure. Otherwise, and for nil, it returns nil.
+// DecidingStart returns the test of the other start if that changes the decision, or the delay without the advised changes. Otherwise, and
+// for nil, it returns nil.
 func (h *Holds) DecidingStart() *Held {
-	if test := h.Test(notice.OtherStart); test != nil && test.Outcome != StillHolds {
-		return test
+	test := h.Test(notice.OtherStart)
+	if test == nil || test.Outcome == StillHolds {
+		return nil
 	}
-	return nil
+	if h.Decision == ChangesChosen && test.Outcome == Shifts && h.OtherSeconds != nil && test.OtherSeconds != nil {
+		if replayed, tested := *h.OtherSeconds, *test.OtherSeconds; max(replayed, tested) <= 2*min(replayed, tested) {
+			return nil
+		}
+	}
+	return test
 }

@@ -17,9 +17,15 @@ type testedChoice struct {
 	subject holds.Subject
 }
 
-// Test puts a choice through the tests of package holds. isLogged says that today's setup is the cluster of the log, and no what-if. The
-// result is nil without a recommendation, and for one that only ends a loop of evictions. The error is that of a run.
-func (c *Choice) Test(ctx context.Context, isLogged bool) (*metrics.Holds, error) {
+// Testing says what a caller knows about a choice that it tests.
+type Testing struct {
+	IsWhatIf bool // today's setup is not the cluster of the log
+	IsPlain  bool // as in holds.Subject
+}
+
+// Test puts a choice through the tests of package holds. The result is nil without a recommendation, and for one that only ends a loop of
+// evictions. The error is that of a run.
+func (c *Choice) Test(ctx context.Context, known Testing) (*metrics.Holds, error) {
 	if c.Recommendation == nil || c.Recommendation.EndsLoop() {
 		return nil, nil
 	}
@@ -30,8 +36,8 @@ func (c *Choice) Test(ctx context.Context, isLogged bool) (*metrics.Holds, error
 		subject = holds.SubjectOf(metrics.ChangesChosen, holds.Delays(), []*scenario.Scenario{best.Scenario, today.Scenario},
 			[]*metrics.Run{&best.replayed.run, &today.replayed.run})
 	}
-	subject.Changes = best.levers
-	if isLogged {
+	subject.Changes, subject.IsPlain = best.levers, known.IsPlain
+	if !known.IsWhatIf {
 		subject.Logged = today.Scenario
 	}
 
@@ -100,10 +106,11 @@ func (c *testedChoice) judge(ctx context.Context, t holds.Test, replays int) (*m
 	held := holds.Measured(c.subject.Metric, &changed.replayed.run, &today.replayed.run)
 	switch objection := s.objectionAgainst(changed, today); {
 	case objection != "" && objection != metrics.MayBeChance:
-		return holds.Worst(&changed.replayed.run, &today.replayed.run), nil
+		held = holds.Worst(&changed.replayed.run, &today.replayed.run)
 	case objection != "" || !s.beats(changed, today):
 		held.Outcome = metrics.Needless
 	}
+	held.IsOverloaded = today.replayed.notes().Has(notice.Overloaded)
 	return held, nil
 }
 

@@ -51,14 +51,20 @@ func Check(ctx context.Context, d Decision, more ...Test) (*metrics.Holds, error
 	result.Tests = []metrics.Held{}
 
 	for _, t := range append(subject.tests(), more...) {
+		if subject.IsPlain && t.Code != notice.OtherStart {
+			result.Untested = append(result.Untested, t.Code)
+			continue
+		}
 		held, err := subject.run(ctx, d, t)
 		if err != nil {
 			return nil, fmt.Errorf("testing the answer %s: %w", t.Clause, err)
 		}
-		if held != nil {
-			held.Code, held.Clause, held.Remedy = t.Code, t.Clause, t.Remedy
-			result.Tests = append(result.Tests, *held)
+		if held == nil {
+			result.Untested = append(result.Untested, t.Code)
+			continue
 		}
+		held.Code, held.Clause, held.Remedy = t.Code, t.Clause, t.Remedy
+		result.Tests = append(result.Tests, *held)
 	}
 	return &result, nil
 }
@@ -106,7 +112,7 @@ func (s *Subject) Shifts(held *metrics.Held) bool {
 	differs := func(replayed, tested *float64) bool {
 		return replayed != nil && tested != nil && ranking.DifferTwofold(*replayed, *tested) && math.Abs(*replayed-*tested) >= s.BoundSeconds/4
 	}
-	return differs(s.Seconds, held.Seconds) || !s.Decision.IsOfSize() && differs(s.OtherSeconds, held.OtherSeconds)
+	return held.Metric == s.Metric && differs(s.Seconds, held.Seconds) || !s.Decision.IsOfSize() && differs(s.OtherSeconds, held.OtherSeconds)
 }
 
 // loggedUnder returns the logged cluster under a test, or nil if no recorded waits can refute that test.

@@ -2,7 +2,6 @@ package holds
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -55,9 +54,6 @@ func (t Test) On(s *scenario.Scenario) (_ *scenario.Scenario, err error) {
 // tests returns the tests that apply to a decision, in the order in which an answer names them. That takes no simulation.
 func (s *Subject) tests() (tests []Test) {
 	all := []func() *Test{s.otherStart, s.exactLimits, s.packedPods, s.checkpoints, s.smallerPods, s.moreDemand, s.lastWeeks}
-	if s.IsPlain {
-		all = all[:1]
-	}
 	for _, applying := range all {
 		if t := applying(); t != nil {
 			tests = append(tests, *t)
@@ -102,9 +98,8 @@ func (s *Subject) exactLimits() *Test {
 	if isStated || !isLate || !slices.ContainsFunc(estimates, (*metrics.Estimates).LackMostLimits) {
 		return nil
 	}
-	policy := s.Sides[slices.IndexFunc(estimates, (*metrics.Estimates).LackMostLimits)].Scenario.Policies[0].Name
-	remedy := fmt.Sprintf("Add the jobs' time limits to the log. To see all figures with exact limits, give --set 'policies[%s].estimates=actual'.", policy)
-	return &Test{Code: notice.NoTimeLimits, Clause: "with exact time limits", Edit: WithExactLimits, Remedy: remedy}
+	return &Test{Code: notice.NoTimeLimits, Clause: "with exact time limits", Edit: WithExactLimits,
+		Remedy: "To replay the jobs with their real time limits, add those limits to the log."}
 }
 
 // WithExactLimits returns a copy of a scenario whose policies plan with the true run times, as far as they plan with times.

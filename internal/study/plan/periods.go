@@ -81,9 +81,8 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) (notice.Li
 	if err != nil {
 		return nil, err
 	}
-	onCopies, err := s.asIs.answer.CopyNotes(ctx, schedule, *p.Nodes.ToBuy > 0)
-	if schedule == nil || err != nil {
-		return onCopies, err
+	if schedule == nil {
+		return s.asIs.answer.CopyNotes(ctx, nil, *p.Nodes.ToBuy > 0)
 	}
 
 	if p.MakesChanges() {
@@ -96,7 +95,7 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) (notice.Li
 	schedule.WhatIf = p.statement.whatIf
 	schedule.Leads = p.IsWhole || !s.asksForMoreFirst(p)
 	p.Opening.AddSchedule(schedule, p.ruling())
-	return onCopies, nil
+	return s.asIs.answer.CopyNotes(ctx, schedule, *p.Nodes.ToBuy > 0)
 }
 
 // asksForMoreFirst reports whether the opening of a plan puts another step before its purchase.

@@ -71,10 +71,10 @@ func (k Tested) test(ctx context.Context, s *scenario.Scenario, f *ranking.Findi
 	// 1. The steps have a choice, whose own rules judge it.
 	effect, compared := ranking.EffectIn(f), ranking.StepsIn(f)
 	if compared != nil && (effect == nil || !effectLeads) {
-		if k.Choice == nil {
-			return nil, nil, nil
+		if early := compared.All[0].Runs[0].Setup.Holds; k.Choice == nil || early != nil {
+			return compared.All[0], early, nil
 		}
-		tested, err := k.Choice.Test(ctx, k.Today == nil)
+		tested, err := k.Choice.Test(ctx, advise.Testing{IsWhatIf: k.Today != nil})
 		return compared.All[0], tested, err
 	}
 

@@ -25,6 +25,8 @@ type testedSize struct {
 	f       *PolicyResult
 	today   *Today // with today's settings
 	subject holds.Subject
+
+	hasRecord bool // the log says whether today's cluster has met some of the targets
 }
 
 // A Setting says what a plan has changed before it made a search.
@@ -37,11 +39,13 @@ type Setting struct {
 // choice is a cluster which meets targets on waits or delays. The error is that of a run.
 func (a *Answer) Test(ctx context.Context, setting Setting, more ...holds.Test) (*metrics.Holds, error) {
 	f, q := a.leader(), a.question
-	if f == nil || f.Refusal != nil || f.Choice == nil || q.isWhole || !f.Choice.point.suffices() || !q.Targets[0].BoundsTime() {
+	first := lists.Find(q.Targets, func(t *Target) bool { return t.BoundsTime() })
+	if f == nil || f.Refusal != nil || f.Choice == nil || q.isWhole || !f.Choice.point.suffices() || first == nil {
 		return nil, nil
 	}
 
-	d, first := &testedSize{f: f, today: cmp.Or(setting.AsIs, a).leader().Today}, q.Targets[0]
+	asIs := cmp.Or(setting.AsIs, a)
+	d := &testedSize{f: f, today: asIs.leader().Today, hasRecord: asIs.leader().hasOwnRecord(asIs.question) && !q.isWhatIf()}
 	decided := f.Choice.point
 	d.subject.Holds = metrics.Holds{Decision: metrics.NodesKept, Metric: first.Metric, Seconds: decided.expected(first.Metric), Target: first.text,
 		BoundSeconds: first.Value, Nodes: decided.Nodes(), TodaysNodes: q.todaysNodes, Currency: q.currency, IsCorrected: decided.Corrected.Has(first.Metric)}
@@ -64,9 +68,9 @@ func (a *Answer) Test(ctx context.Context, setting Setting, more ...holds.Test) 
 		}
 		d.subject.Sides = append(d.subject.Sides, holds.Side{Scenario: own, Values: p.Seeds[0].values})
 	}
-	if asIs := d.today.point.origin; asIs.record != nil && asIs.logged != nil {
-		logged := new(*asIs.logged)
-		if unknown := logged.Select([]string{asIs.record.Policy}); unknown == nil {
+	if s := d.today.point.origin; s.record != nil && s.logged != nil {
+		logged := new(*s.logged)
+		if unknown := logged.Select([]string{s.record.Policy}); unknown == nil {
 			d.subject.Logged = logged
 		}
 	}
@@ -91,6 +95,9 @@ func (p *Point) under(ctx context.Context, t holds.Test) (*Point, error) {
 	tested, _, err := WithPresentTargets(p.origin.q.Targets, func(present []Target) (*Point, error) {
 		s := p.origin.over(nil, nil)
 		s.ctx, s.q.Targets, s.q.endsEarly = ctx, present, false
+		if t.Since > 0 { // another seed could draw the jobs again
+			s.q.Seeds, s.need = nil, 1
+		}
 		return s.variant(p.Nodes(), func() (*scenario.Scenario, error) {
 			own, err := p.scenario()
 			if err == nil {
@@ -131,7 +138,13 @@ func (d *testedSize) Under(ctx context.Context, t holds.Test) (*metrics.Held, er
 		IsOverloaded: p.Overloaded, From: d.from(t)}
 
 	// 2. A test may overturn that cluster, or make less enough. The recorded waits of today's cluster are facts, whatever a guess gives.
-	metInRecord := len(subject.Sides) == 1 && d.hasRecord() && *d.today.RecordedMet
+	metInRecord := len(subject.Sides) == 1 && d.hasRecord && *d.today.RecordedMet
+	for i, target := range p.origin.q.Targets {
+		if !p.each[i] {
+			metInRecord = metInRecord && d.today.Recorded.Has(target.Metric)
+			d.nameMiss(held, target, p.expected(target.Metric))
+		}
+	}
 	switch {
 	case d.f.Mix != nil:
 		err = d.weighMix(ctx, t, p, held)
@@ -152,9 +165,6 @@ func (d *testedSize) Under(ctx context.Context, t holds.Test) (*metrics.Held, er
 	return held, err
 }
 
-// hasRecord reports whether the log says if today's cluster has met the targets.
-func (d *testedSize) hasRecord() bool { return d.today.RecordedMet != nil && !d.f.search.q.isWhatIf() }
-
 // confirm gives a point the replays of a check.
 func (d *testedSize) confirm(ctx context.Context, p *Point) error {
 	if study.ForCheck.Of(d.f.search.q.given, study.UsualReplays) == 1 {
@@ -174,7 +184,7 @@ func (d *testedSize) from(t holds.Test) string {
 // recordedSince judges the last weeks by their recorded waits, which a replay can hide. It returns nil for another test, and unless the
 // log has the wait of every target.
 func (d *testedSize) recordedSince(t holds.Test) *metrics.Held {
-	if t.Since == 0 || !d.hasRecord() {
+	if t.Since == 0 || !d.hasRecord {
 		return nil
 	}
 	held := &metrics.Held{Outcome: metrics.StillHolds, Metric: d.subject.Metric, From: d.from(t)}
@@ -183,17 +193,28 @@ func (d *testedSize) recordedSince(t holds.Test) *metrics.Held {
 		if !isRecorded {
 			return nil
 		}
-		held.Seconds = cmp.Or(held.Seconds, &seconds)
+		if target.Metric == held.Metric {
+			held.Seconds = &seconds
+		}
 		if !target.allows(seconds) {
 			held.Outcome = metrics.Fails
+			d.nameMiss(held, target, &seconds)
 		}
 	}
 	return held
 }
 
+// nameMiss gives a result the figure of a missed target, unless the figure that it has misses its own target.
+func (d *testedSize) nameMiss(held *metrics.Held, target Target, seconds *float64) {
+	hasMiss := held.Metric != d.subject.Metric || file.Or(held.Seconds, 0) > d.subject.BoundSeconds
+	if !hasMiss && target.BoundsTime() && seconds != nil && !target.allows(*seconds) {
+		held.Metric, held.Seconds = target.Metric, seconds
+	}
+}
+
 // tryTodaysSettings finds out whether today's nodes need no changes under a test.
 func (d *testedSize) tryTodaysSettings(ctx context.Context, t holds.Test, held *metrics.Held) error {
-	if d.today.suffices() || d.hasRecord() && d.today.missedInRecord() {
+	if d.today.suffices() || d.hasRecord && d.today.missedInRecord() {
 		return nil
 	}
 	p, err := d.today.point.under(ctx, t)
@@ -214,7 +235,7 @@ func (d *testedSize) tryTodaysSettings(ctx context.Context, t holds.Test, held *
 func (d *testedSize) tryFewerNodes(ctx context.Context, t holds.Test, held *metrics.Held) error {
 	today, nodes := d.subject.TodaysNodes, d.subject.Nodes
 	least, fewer := today, nodes-(nodes-today+9)/10
-	if len(d.subject.Changes) == 0 && d.hasRecord() && d.today.missedInRecord() {
+	if len(d.subject.Changes) == 0 && d.hasRecord && d.today.missedInRecord() {
 		least++
 	}
 	if fewer < least || d.f.raisesFirst() {
@@ -313,6 +334,9 @@ func (a *Answer) SlowerModels() *holds.Test {
 // says whether the answer buys nodes without it. The error is that of a run.
 func (a *Answer) CopyNotes(ctx context.Context, schedule *answer.Schedule, buys bool) (notice.List, error) {
 	f, q := a.leader(), a.question
+	if schedule != nil && !schedule.Leads { // the headline is then for today's demand
+		schedule = nil
+	}
 	if f == nil || f.Refusal != nil || !q.hasLog || schedule == nil && !q.given.Parsed().Scale.CopiesJobs() {
 		return nil, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -37,6 +38,13 @@ func (c *Comparison) SettleDoubts(ctx context.Context, opts study.Options) error
 		return nil
 	}
 
+	if record.OtherStart(s, false) != "" { // no purchase may rest on a guessed start, so the tests of the choice cannot wait for its answer
+		tested, err := choice.Test(ctx, advise.Testing{})
+		if err != nil {
+			return err
+		}
+		compared.All[0].Runs[0].Setup.Holds = tested
+	}
 	if err := c.addExactTimes(ctx, compared); err != nil {
 		return err
 	}

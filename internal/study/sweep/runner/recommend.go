@@ -67,7 +67,7 @@ func (p *Plan) recommend(ctx context.Context, results *sweep.Sweep, parallel int
 	results.RecommendedFor = choice.TodaysDigest()
 
 	var notes notice.List
-	results.Recommended.Setup.Holds, err = choice.Test(ctx, p.evaluator.WhatIf == nil)
+	results.Recommended.Setup.Holds, err = choice.Test(ctx, advise.Testing{IsWhatIf: p.evaluator.WhatIf != nil, IsPlain: s.Replays == 1 && !s.Parsed().Steps})
 	if facts.IsShortLog && choice.Recommendation.HasChanges() {
 		notes.Add(ranking.ShortLogNote())
 	}
