@@ -877,3 +877,4 @@ answer:
         mean_idle_gpu_hours: 240
         mean_allreduce_slowdown: 1.9
         mean_requeues: 0
+  holds: []

@@ -144,9 +144,9 @@ func leaveOutHarm(r *runResult, b *answer.Brief) {
 
 	setting := func(fields ...string) []string {
 		return lists.Filter(b.Next, func(word string) bool {
-			change, isSet := strings.CutPrefix(word, "--set ")
+			flag, change, _ := strings.Cut(word, " ")
 			change = text.FromShellWord(change)
-			return isSet && slices.Contains(fields, change[:max(0, strings.IndexAny(change, ".[="))])
+			return flag == "--set" && slices.Contains(fields, change[:max(0, strings.IndexAny(change, ".[="))])
 		})
 	}
 	chosen := setting("quota", "queues", "cohorts", "borrowing", "preemption", "maxTime", "restartTime")

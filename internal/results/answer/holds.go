@@ -140,6 +140,7 @@ func (h Holds) leavesRowsUntested() bool { return h.IsAside && !h.Decision.IsOfS
 func (a *Answer) SettleFindings() {
 	h := a.Holds()
 	if h.Decision == "" {
+		a.addStartCaveat()
 		return
 	}
 
@@ -161,6 +162,14 @@ func (a *Answer) SettleFindings() {
 	}
 	slices.SortStableFunc(kept, func(a, b notice.Note) int { return int(b.Weight - a.Weight) })
 	a.Findings = notice.Findings(kept)
+}
+
+// addStartCaveat serves an answer without tests that still gives some advice under Also, which may rest on the guessed start.
+func (a *Answer) addStartCaveat() {
+	if start := a.Brief.Holds.DecidingStart(); start != nil {
+		caveat := notice.Doubt(notice.OtherStart, "%s", Holds{Holds: *a.Brief.Holds}.Sentence(*start))
+		a.Findings = notice.Collect(notice.List(a.Findings).Without(notice.OtherStart, notice.LateWork), notice.List{caveat}, nil, nil)
+	}
 }
 
 // settledCodes returns the codes of the input's notes that the tests have made needless.

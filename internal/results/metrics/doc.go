@@ -30,5 +30,5 @@
 //     its jobs waited.
 //   - Facts about a comparison: setup.go has those that decide whether it is fair, steps.go the rows of the steps,
 //     baseline.go today's cluster, and recommendation.go the chosen changes. means.go names the figures of a row.
-//     nativegangs.go has what Kubernetes' own gangs give.
+//     nativegangs.go has what Kubernetes' own gangs give, and holds.go the tests of a decision.
 package metrics

@@ -121,13 +121,14 @@ func usesOf(r *sim.Result, classes *slurmClasses) (uses []TeamUse) {
 		team, class string
 		queue       int32
 	}
-	teamOf, _ := TeamsOfJobs(r.Config)
+	teamOf, _ := teamsOfTemplates(r.Config)
 	positions, jobs := map[key]int{}, 0
 	for j, row := range r.Rows() {
 		if row.GPUs == 0 || row.Abandoned || int(row.Queue) >= len(r.Config.Queues) {
 			continue
 		}
-		k := key{teamOf(j), classes.of(r.Config.Template(j)), row.Queue}
+		job := r.Config.Template(j)
+		k := key{teamOf(j, job), classes.of(job), row.Queue}
 		at, isKnown := positions[k]
 		if !isKnown {
 			at, positions[k] = len(uses), len(uses)

@@ -15,6 +15,12 @@ import (
 // since a platform lead gives quota to queues and not to people. Only the log's own jobs decide that, so that both sides of a
 // what-if have the same teams. An added job of a tenant that the log lacks is in a new team of that name.
 func TeamsOfJobs(c *sim.Config) (teamOf func(job int) string, areSeveral bool) {
+	ofTemplate, areSeveral := teamsOfTemplates(c)
+	return func(j int) string { return ofTemplate(j, c.Template(j)) }, areSeveral
+}
+
+// teamsOfTemplates is TeamsOfJobs for a caller that has looked up each job's template already.
+func teamsOfTemplates(c *sim.Config) (teamOf func(j int, template *workloads.Job) string, areSeveral bool) {
 	own := owners{areTeams: hardware.Of(c).TenantsAreTeams}
 	isAdded := addedIn(c)
 	if isAdded == nil {
@@ -29,10 +35,9 @@ func TeamsOfJobs(c *sim.Config) (teamOf func(job int) string, areSeveral bool) {
 	}
 
 	if !own.teamsAreQueues() {
-		return func(j int) string { return c.Template(j).Tenant }, len(own.tenants) > 1 || isAdded != nil
+		return func(_ int, job *workloads.Job) string { return job.Tenant }, len(own.tenants) > 1 || isAdded != nil
 	}
-	return func(j int) string {
-		job := c.Template(j)
+	return func(j int, job *workloads.Job) string {
 		if isAdded != nil && isAdded[j] && job.Tenant != "" && !own.tenants[job.Tenant] {
 			return job.Tenant
 		}

@@ -30,5 +30,6 @@
 //     the nodes do, and speeds.go marks the one on which a job was measured.
 //   - Training models: model.go and layout.go resolve one, and models.go draws them for the jobs.
 //   - More or other jobs: demand.go adds copies by the factors of demandfactors.go, and redraw.go corrects their
-//     work. maintenance.go finds the benchmarks that get no copies. resample.go draws other days, and warmstart.go adds the jobs that are there at the start.
+//     work. maintenance.go finds the benchmarks that get no copies, and moved.go moves the jobs that have one.
+//     resample.go draws other days, and warmstart.go adds the jobs that are there at the start.
 package workload

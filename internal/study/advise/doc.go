@@ -13,7 +13,7 @@
 //   - The choice: choice.go is its entry, and options.go makes the setups that it compares, by the steps of step.go.
 //     search.go runs them within a budget, trial.go has the result of one, and measure.go keeps those of a whole command.
 //     nativegangs.go sets Kubernetes' own gangs beside its result.
-//   - Checks of a choice: premises.go tests it under other assumptions, parts.go on the later jobs, and doubts.go
+//   - Checks of a choice: holds.go tests it against the guesses, premises.go on another network, parts.go on the later jobs, and doubts.go
 //     marks what the log leaves open. inplace.go finds the fair share that a log already shows, and overstated.go
 //     a gain that is only an error of the replay.
 //   - Further questions: extend.go lets a plan add changes, scheduler.go makes the choice under kube-scheduler, and

@@ -35,6 +35,7 @@
 //   - What qualifies a size: notes.go collects it, and loops.go names a loop of evictions. groups.go and mostwork.go find the jobs that still miss the
 //     target, burst.go the hours that decide a purchase, and lateload.go a rising load. scarce.go, quotacap.go and
 //     deadlock.go find a lack of CPUs, of quota or of gang scheduling.
+//     holds.go tests the chosen cluster against what gangplan has guessed.
 //   - Further questions: alternative.go finds the size under one of the premises of premises.go. project.go sets added jobs against
 //     the log alone, growth.go finds the month in which a target breaks, and cap.go the cost of a cap on run times.
 //   - Time: periods.go repeats a search for the hard periods of a log. rates.go has the stated growth, and schedule.go

@@ -20,6 +20,6 @@
 //     cells of another version.
 //   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
 //     recommended changes, and estimate.go the runs by which a plan would judge a size. outage.go repeats an effect
-//     in the period of its outage.
+//     in the period of its outage, and copies.go tests the copied jobs of more demand.
 //   - The folder: results.go assembles the result, and folder.go replaces that of an earlier study.
 package runner
