@@ -47,10 +47,10 @@ func (a *Answer) Decides() bool {
 // AddHolds gives an opening the tests of its decision, which may be nil. Nodes that miss the target in the last weeks do not meet it now.
 func (o *Opening) AddHolds(h *metrics.Holds) {
 	o.Holds = h
-	at := slices.IndexFunc(o.stated, func(s Sentence) bool { return s.Code == targetIsMet })
+	at := slices.IndexFunc(o.stated, func(s Sentence) bool { return s.Code == TargetIsMet })
 	if last := h.Test(notice.LastWeeks); last != nil && last.Outcome == metrics.Fails && at >= 0 {
 		sentences := slices.Clone(o.stated)
-		sentences[at].Text = metOverWholeLog(h.Nodes)
+		sentences[at].Text = metOverWholeLog(h, len(Only(sentences, Figures)) > 1)
 		o.setHeadline(sentences)
 	}
 }

@@ -89,10 +89,6 @@ func (h Holds) onSize(opening string, t Held) string {
 	return fmt.Sprintf("%s, the cluster may miss a target.", opening)
 }
 
-func metOverWholeLog(nodes int) string {
-	return fmt.Sprintf("Your %s met the target over the whole log.", text.Count(nodes, "node"))
-}
-
 // changeOf goes from the other side of a test to the decided one.
 func changeOf(t Held) Change { return Change{Before: Wait(t.OtherSeconds), After: Wait(t.Seconds)} }
 
@@ -156,3 +152,12 @@ func CopiesOverstate(buys bool) notice.Note {
 
 // capital lets a clause begin a sentence.
 func capital(clause string) string { return strings.TrimSuffix(text.Sentence(clause), ".") }
+
+// metOverWholeLog is the verdict on nodes that miss the target in the last weeks. It has their wait, unless another sentence does.
+func metOverWholeLog(h *metrics.Holds, hasFigure bool) string {
+	nodes := text.Count(h.Nodes, "node")
+	if hasFigure {
+		return fmt.Sprintf("Your %s met the target over the whole log.", nodes)
+	}
+	return fmt.Sprintf("Your %s met the target over the whole log, with a %s of %s.", nodes, metrics.Title(h.Metric), tableprint.RoundedWait(h.Seconds))
+}

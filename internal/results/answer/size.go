@@ -101,8 +101,8 @@ func (o SizeOutcome) Clauses() []string {
 	return lists.Filter(clauses, func(clause string) bool { return clause != "" })
 }
 
-// targetIsMet is the code of the verdict on a size with the standing Meets.
-const targetIsMet notice.Code = "target-is-met"
+// TargetIsMet is the code of the verdict that a size meets the target.
+const TargetIsMet notice.Code = "target-is-met"
 
 // Sentences gives the first of the Clauses a role. The others are Figures.
 func (o SizeOutcome) Sentences(first Role) []Sentence {
@@ -111,7 +111,7 @@ func (o SizeOutcome) Sentences(first Role) []Sentence {
 		sentences[0].Role = first
 	}
 	if o.Standing == Meets {
-		sentences[0].Code = targetIsMet
+		sentences[0].Code = TargetIsMet
 	}
 	if hasOnlyBusyShare := o.Busy.Share != "" && o.MonthlyCost == ""; hasOnlyBusyShare && len(sentences) > 1 {
 		sentences[len(sentences)-1].Of = BusyColumn

@@ -21,8 +21,15 @@ func (f *PolicyResult) shortToday(q *Question, role answer.Role) []answer.Senten
 	if t == nil {
 		return nil
 	}
+	verdict := func(sentence string, isMet bool) []answer.Sentence {
+		own := answer.Sentence{Role: role, Text: sentence}
+		if isMet {
+			own.Code = answer.TargetIsMet
+		}
+		return []answer.Sentence{own}
+	}
 	if !f.hasOwnRecord(q) {
-		return append(role.Of(f.simulatedToday(q)), t.missWithoutChanges(q)...)
+		return append(verdict(f.simulatedToday(q), t.Met && t.suffices()), t.missWithoutChanges(q)...)
 	}
 
 	objection := ""
@@ -35,7 +42,7 @@ func (f *PolicyResult) shortToday(q *Question, role answer.Role) []answer.Senten
 	case !t.Met && *t.RecordedMet:
 		objection = "The simulation misses the target, so the sizes that it finds are too large."
 	}
-	return append(role.Of(t.recordedSentence(q)), answer.Reservation.Of(objection)...)
+	return append(verdict(t.recordedSentence(q), *t.RecordedMet), answer.Reservation.Of(objection)...)
 }
 
 func (t *Today) recordedSentence(q *Question) string {

@@ -172,7 +172,7 @@ func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
 	}
 
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
-  workload: {trace: log.csv, start: warm}}`
+  workload: {trace: log.csv, start: warm}, facts: [{code: may-pack}]}` // with facts, gangplan has written it
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If the cluster started empty")
 }
 
