@@ -32,7 +32,6 @@ type SlideSentence struct {
 	Qualifies bool
 	IsGain    bool // it has the first figures of the decision
 	IsChance  bool // it is a part of the decision, and so takes the room of no other sentence
-	IsPremise bool // it names the guesses on which the decision rests
 }
 
 // goodMatch is the Match of a LogCheck that needs no remark.
@@ -50,7 +49,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	headline := screen.sentences
 	gain := slices.IndexFunc(headline, isOfFigures)
 	for i, sentence := range headline {
-		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain, sentence.Role == Likelihood, sentence.Role == Premise})
+		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain, sentence.Role == Likelihood})
 	}
 
 	// 2. Some doubts are about all figures.

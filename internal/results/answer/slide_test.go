@@ -13,7 +13,7 @@ func TestTheRolesSayWhichSentencesQualifyTheTitle(t *testing.T) {
 	for role, want := range map[Role][]SlideSentence{
 		Figures:     {{Text: title}, {Text: "But second.", IsGain: true}},
 		Reservation: {{Text: title}, {Text: "But second.", Qualifies: true}},
-		Premise:     {{Text: title}, {Text: "But second.", Qualifies: true, IsPremise: true}},
+		Premise:     {{Text: title}, {Text: "But second.", Qualifies: true}},
 		Remedy:      {{Text: title}},
 	} {
 		b := &Brief{Sentences: []Sentence{{Role: Decision, Text: title}, {Role: role, Text: "But second."}}}

@@ -180,10 +180,12 @@ func (s *summing) footOf(c BarChart) string {
 		jobs += " from " + DayInWords(log.From)
 	}
 
-	switch c.Basis {
-	case Recorded:
+	switch {
+	case c.Bars == nil:
+		return "This rests on " + jobs + "."
+	case c.Basis == Recorded:
 		return "The chart has the recorded figures of " + jobs + "."
-	case Estimated:
+	case c.Basis == Estimated:
 		return "Today's wait is recorded. The other figures are estimates, from a simulation of " + jobs + "."
 	}
 	if s.Brief.Check == nil && notice.List(s.Findings).Has(notice.NoRecord) {

@@ -211,7 +211,7 @@ func (s *summing) chart() BarChart {
 		switch {
 		case row.IsBase && !row.IsRival:
 			bar.Role = TodayBar
-		case row.Advised && s.marksAdvice():
+		case row.Advised && s.marksAdvice() && s.ruling.BuyAfter == "": // otherwise the headline puts a step before it
 			bar.Role, bar.Label = AdvisedBar, row.Name+" (recommended)"
 		}
 		if row.Kind == RecordedRow {
