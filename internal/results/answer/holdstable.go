@@ -14,7 +14,7 @@ import (
 const HoldsHeading = "Does this answer hold?"
 
 var verdictsOfSizes = map[metrics.HeldOutcome]string{
-	metrics.StillHolds: "met", metrics.Shifts: "met", metrics.Needless: "met with less", metrics.Fails: "missed", metrics.RuledOut: "ruled out by your log",
+	metrics.StillHolds: "met", metrics.Shifts: "met", metrics.Needless: "met more cheaply", metrics.Fails: "missed", metrics.RuledOut: "ruled out by your log",
 }
 
 var verdictsOfOthers = map[metrics.HeldOutcome]string{

@@ -80,7 +80,7 @@ func (h Holds) onSize(opening string, t Held) string {
 		return fmt.Sprintf("%s, you need to buy only %s, instead of %d.", opening, text.Count(*t.Nodes-h.TodaysNodes, "node"), h.Nodes-h.TodaysNodes)
 	case t.IsOverstated:
 		return fmt.Sprintf("%s, the replay misses the target, with a %s of %s. That wait is probably too high, because your users seem to fit "+
-			"their jobs to the free GPUs, and the added jobs do not.", opening, title, wait)
+			"their jobs to the free GPUs, and the jobs that gangplan adds for this test do not.", opening, title, wait)
 	case missesBound:
 		return fmt.Sprintf("%s, the %s is %s, which misses the target.", opening, title, wait)
 	case t.IsOverloaded:
