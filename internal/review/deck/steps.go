@@ -58,9 +58,9 @@ func (r Result) scheduleSteps() *Slide {
 		return words
 	}
 
-	t := &figure.Table{Header: []string{"buy by", "what to buy"}, Words: 3, IsAiry: true}
+	t := &figure.Table{Header: []string{"running by", "what to buy"}, Words: 3, IsAiry: true}
 	if len(table.Groups) == 2 {
-		t.Header = []string{"buy by", table.Groups[0].Title(), "or, " + table.Groups[1].Title()}
+		t.Header = []string{"running by", table.Groups[0].Title(), "or, " + table.Groups[1].Title()}
 	}
 	least, safer := today, today
 	for _, month := range months {

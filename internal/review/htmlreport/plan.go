@@ -43,7 +43,7 @@ func Plan(p *plan.Plan) *Page {
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Trust: trustOf(p, screen, told)}
 	screen.facts = deck.Facts{LookBack: p.LookBack, Targets: p.Targets}
-	v.Notes = append(told.Paragraphs(p.Reasons), told.Notes(assumptionsOf(p, screen.answer.Notes())).Strings()...)
+	v.Notes = append(told.Paragraphs(p.Reasons), told.Notes(screen.answer.ForItsPolicies().Notes()).Strings()...)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
@@ -78,14 +78,6 @@ func (p *Page) SetFolder(folder string) {
 	if !filepath.IsAbs(folder) { // cd would take a dash for an option, and would search CDPATH
 		p.plan.Folder = "./" + folder
 	}
-}
-
-// assumptionsOf leaves out those about the schedulers of Kubernetes, if the plan is for Slurm.
-func assumptionsOf(p *plan.Plan, all notice.List) notice.List {
-	if p.Input.Policy == "backfill" || p.Input.Policy == "slurm" {
-		return all.Without("default-timeout", "random-ties")
-	}
-	return all
 }
 
 func losersTable(p *plan.Plan) answer.Table {
