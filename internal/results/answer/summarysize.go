@@ -195,8 +195,8 @@ func (s *summing) onSafer(toBuy int, cost, chance *float64) string {
 	if cost != nil {
 		purchase += ", for " + s.money(*cost) + " a month"
 	}
-	if !s.Brief.Schedule.IsDecision() {
-		purchase += s.review.SaferQuotas
+	if s.review.SaferQuotas != "" {
+		purchase += ", and raise the quotas"
 	}
 	if chance == nil || s.ruling.Chance == nil || *chance <= *s.ruling.Chance {
 		return fmt.Sprintf("To be safer in a busier month, buy %s.", purchase)

@@ -379,7 +379,7 @@ func TestTheSlideOnRisksMarksTheTestThatFails(t *testing.T) {
 		r := resultWithRows("plan", 2, "borrowing")
 		tests := []answer.Held{
 			{Code: notice.OtherStart, Clause: "if the cluster started empty", Outcome: metrics.StillHolds},
-			{Code: notice.MoreDemand, Clause: "with 5% more demand", Outcome: outcome, Seconds: new(9000.0)},
+			{Code: notice.MoreDemand, Clause: "with 5% more demand", Outcome: outcome, Metric: "wait.p95_seconds", Seconds: new(9000.0)},
 		}
 		r.Answer.Brief.Holds = &metrics.Holds{Decision: metrics.NodesKept, BoundSeconds: 3600, Tests: tests}
 		s := r.trust()
