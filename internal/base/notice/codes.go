@@ -47,6 +47,7 @@ const (
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 	LoggedPolicy          Code = "logged-policy"         // the scheduler under which a log's run times were measured
 	GuessedModels         Code = "guessed-models"        // the result depends on training models that were drawn at random
+	LongHold              Code = "long-hold"             // one incomplete gang holds many GPUs idle for long
 	EquallyFast           Code = "equally-fast"          // the scenario has no speeds for GPU models that may differ
 
 	// SlurmInclude says that slurm.conf includes files that were not read.

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -48,9 +49,19 @@ func (a *Answer) Grounds() (grounds []Ground) {
 	if e := b.Effect; e != nil {
 		add("What-if", FromUser, e.Change)
 	}
+	if months := b.Scope.Purchases; len(months) > 0 {
+		last := months[len(months)-1]
+		add("Growth", FromUser, fmt.Sprintf("demand reaches %s times today's by the end of %s", text.Number(last.Demand, 2), monthOf(last)))
+	}
 	add("Stuck now", FromLog, a.Screen(Page).Stuck...)
 
 	// 2. gangplan has guessed what the input lacks.
+	if n := a.Review().Networks; n != nil && n.GuessesTraffic {
+		add("Network", FromGuess, "the log does not show the jobs' network traffic, so that is a guess")
+	}
+	if n := a.Review().Networks; n != nil && n.GuessesRoutes {
+		add("Network", FromGuess, "the network is Ethernet")
+	}
 	for _, setting := range inferredSettings(a.Findings) {
 		add(setting.subject, FromInference, setting.in(Page))
 	}

@@ -101,17 +101,13 @@ func (h Holds) headline() []Sentence {
 
 // lines returns the texts under the label Holds. A terminal also says how to state the first fact on which the headline hangs.
 func (h Holds) lines(medium Medium) (lines []string) {
-	var holding []string
 	for _, t := range h.Tests {
-		switch weight := h.weightOf(t); {
-		case weight == notice.MayChange:
+		if h.weightOf(t) == notice.MayChange {
 			lines = append(lines, h.Sentence(t))
-		case t.Outcome == metrics.StillHolds && !h.isUntold(t):
-			holding = append(holding, t.Clause)
 		}
 	}
-	if holding != nil {
-		lines = append(lines, h.onHolding(holding))
+	if holding := h.OnHolding(); holding != "" {
+		lines = append(lines, holding)
 	}
 	if named := h.InHeadline(); len(named) > 0 && medium != Page {
 		lines = append(lines, named[0].Remedy)

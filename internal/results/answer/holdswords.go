@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -43,6 +44,15 @@ func (h Holds) Sentence(t Held) string {
 		return fmt.Sprintf("%s, the advice differs, and today's %s is %s.", opening, title, delay)
 	}
 	return fmt.Sprintf("%s, the %s is %s, instead of %s.", opening, title, delay, tableprint.RoundedWait(h.Seconds))
+}
+
+// OnHolding is a sentence on all tests that the answer tells of and that change nothing. It may be "".
+func (h Holds) OnHolding() string {
+	holding := lists.Filter(h.Tests, func(t Held) bool { return t.Outcome == metrics.StillHolds && !h.isUntold(t) })
+	if holding == nil {
+		return ""
+	}
+	return h.onHolding(lists.Map(holding, func(t Held) string { return t.Clause }))
 }
 
 // onHolding sums up the tests that change nothing.

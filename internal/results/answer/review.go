@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -29,18 +30,25 @@ type Review struct {
 	Metric          string
 	BoundSeconds    float64
 	RecordedSeconds *float64 // of the Metric, in the log
+	HasOtherTargets bool     // which the Options do not show
+
+	// Burst has the few days whose jobs had most of the logged waiting. TodaysGPUs are the GPUs of the cluster.
+	Burst      *lookback.Burst
+	TodaysGPUs float64
 
 	// These describe a purchase.
-	Purchase    string   // the nodes in words, unless they are like today's
-	Mix         string   // the sentence on the nodes to own beside rented ones
-	Cost        *float64 // of the Purchase for 30 days, or of the whole Mix
-	SaferCost   *float64 // of the purchase with headroom
-	Chance      Chance   // of the decided size, if the Ruling has only its low end
-	GrowsQuotas bool     // in a way that the result has not stored
-	SaferQuotas string   // a clause that ends the step on the safer size
-	FirstStage  int      // the nodes that may be bought before the others
-	MayWait     bool     // the advised row has nodes that the changes alone may spare
-	Savings     []string // sentences on what would spare some of the nodes
+	Purchase     string   // the nodes in words, unless they are like today's
+	Mix          string   // the sentence on the nodes to own beside rented ones
+	Cost         *float64 // of the Purchase for 30 days; nil if only the whole bill is known
+	SaferCost    *float64 // of the purchase with headroom
+	Chance       Chance   // of the decided size, if the Ruling has only its low end
+	Headroom     float64  // of the safer sizes; 0.2 is 20 %
+	MayFallShort bool     // the changes meet the target so narrowly that the headline buys no nodes yet
+	GrowsQuotas  bool     // in a way that the result has not stored
+	SaferQuotas  string   // a clause that ends the step on the safer size
+	FirstStage   int      // the nodes that may be bought before the others
+	MayWait      bool     // the advised row has nodes that the changes alone may spare
+	Savings      []string // sentences on what would spare some of the nodes
 
 	Changes []Step // of the scheduler
 	Needs   []Step // the sizes for more demand
@@ -92,6 +100,7 @@ type Networks struct {
 type Network struct {
 	Name, Scheduler string // as in "4:1 uplinks" and "Kueue"
 	Seconds         float64
+	IsToday         bool // the cluster has these uplinks, whatever its scheduler
 }
 
 // An EffectReview has what a summary needs of a what-if.
@@ -103,6 +112,10 @@ type EffectReview struct {
 	Before, After EffectFigures
 	// Waits and Delays are -1 if that figure clearly falls, 1 if it clearly rises, and otherwise 0.
 	Waits, Delays int
+	// LeastWaitSeconds is nil unless a queue keeps growing after the change. Only this lower bound of the wait is then known.
+	LeastWaitSeconds *float64
+	// DropsWork says that more jobs never finish, or end early. A shorter wait is then no gain.
+	DropsWork bool
 	// IsPlain says that the headline has nothing graver to say than how the waits change, such as that jobs never finish.
 	IsPlain bool
 }

@@ -52,15 +52,21 @@ func (s Shortfall) Clause() string {
 
 // GPUsInWords is a sentence with the two figures from which the share follows.
 func (s Shortfall) GPUsInWords() string {
+	used, left := s.gpuFigures()
+	return text.Sentence(fmt.Sprintf("%s used %s GPUs on average, and would have %s", s.Subject(), used, left))
+}
+
+// gpuFigures writes both figures with enough digits to tell them apart.
+func (s Shortfall) gpuFigures() (used, left string) {
 	decimals := 0
 	if s.UsedGPUs < 10 || s.UsedGPUs-s.GPUs < 2 {
 		decimals = 1
 	}
-	used, left := text.Number(s.UsedGPUs, decimals), text.Number(s.GPUs, decimals)
+	used, left = text.Number(s.UsedGPUs, decimals), text.Number(s.GPUs, decimals)
 	if math.Abs(s.GPUs-math.Round(s.GPUs)) < 0.05 { // it would end in .0
 		left = text.Number(s.GPUs, 0)
 	}
-	return text.Sentence(fmt.Sprintf("%s used %s GPUs on average, and would have %s", s.Subject(), used, left))
+	return used, left
 }
 
 const shareRounding = 1e-9

@@ -46,6 +46,9 @@ type Steps struct {
 func (a *Answer) Steps() *Steps {
 	ruling, review := a.Result().Ruling, a.Review()
 	changes, buys := a.Changes(), a.purchases(Now) != nil
+	if ruling.onlyShowsSizes() && a.Brief.Ruling.BuyAfter == "" {
+		buys = false
+	}
 	if ruling.Kind == CannotTell || a.Brief.Schedule.IsDecision() || review.IsNewCluster || !buys && len(changes) < 2 {
 		return nil
 	}
@@ -67,6 +70,9 @@ func (a *Answer) Steps() *Steps {
 	case buyAfter == AfterChanges:
 		s.Title = "change the settings now, and measure again before you buy"
 		s.Steps = slices.Concat(changes, []Step{newLog}, a.purchases(IfWaitsStay))
+	case ruling.onlyShowsSizes():
+		s.Title = stepsTitle(ruling, len(changes), false)
+		s.Steps = slices.Concat(changes, []Step{newLog})
 	default:
 		s.Title = stepsTitle(ruling, len(changes), buys)
 		s.Steps = slices.Concat(changes, a.purchases(Now), a.saferPurchase(), []Step{newLog})
@@ -74,7 +80,7 @@ func (a *Answer) Steps() *Steps {
 	s.Steps = append(s.Steps, review.Needs...)
 
 	// A reader of the titles alone must not take these steps for today's cluster.
-	s.Title = WhatIf{Changes: a.WhatIfChanges()}.begin(Decision.OfClause(s.Title))[0].Text
+	s.Title = WhatIf{Changes: a.WhatIfChanges()}.begin(Decision.OfClause(If(review.Concerns, s.Title)))[0].Text
 	leading, _ := a.statements(Page)
 	words := Texts(Only(leading.Sentences, Premise))
 	if scope := a.Brief.Scope; scope.Trend.IsRising() && scope.Purchases == nil {
@@ -166,6 +172,9 @@ func (a *Answer) QuotaAction() string {
 	}
 	return ""
 }
+
+// onlyShowsSizes reports whether a ruling has the waits on more nodes, and recommends no purchase.
+func (r Ruling) onlyShowsSizes() bool { return r.Kind == Options || r.Kind == OutOfReach }
 
 // HasSaferSize reports whether the headroom adds nodes to those of a ruling.
 func (r Ruling) HasSaferSize() bool {

@@ -25,6 +25,8 @@ type Summary struct {
 	Foot   string // says whether the figures are recorded or simulated, and of which jobs
 	// Limits has all sentences that limit the decision, of which the Points have room for few.
 	Limits []string
+	// OnChance is the sentence on a future month, if the decision buys nothing and has no weightier risk. Otherwise it is "".
+	OnChance string
 }
 
 // A Point is one or two sentences under a label.
@@ -77,6 +79,8 @@ func (a *Answer) Summary() Summary {
 		sum = s.ofNetworks()
 	case s.isPlain() && a.Brief.Schedule.IsDecision():
 		sum = s.ofSchedule()
+	case s.hangsOnOtherTarget():
+		sum = s.ofHeadline()
 	case s.isPlain() && s.ruling.NodesToBuy != nil:
 		sum = s.ofSize()
 	case s.isPlain():
@@ -104,7 +108,34 @@ func (s *summing) decides() bool {
 func (s *summing) isPlain() bool {
 	isKnownKind := slices.Contains([]Kind{Keep, MakeChanges, Buy, ChangeAndBuy, Use}, s.ruling.Kind)
 	isPutOff := s.ruling.BuyAfter == AfterRemedy || s.ruling.BuyAfter == AfterTarget
-	return s.review.IsPlain && !s.review.IsNewCluster && isKnownKind && !isPutOff && s.decides() && len(Only(s.headline, Decision)) == 1
+	return s.review.IsPlain && !s.review.IsNewCluster && isKnownKind && !isPutOff && !s.ruling.IsTie && s.decides() && len(Only(s.headline, Decision)) == 1
+}
+
+// hangsOnOtherTarget reports whether the answer is about a missed target, while the Options have the figures of a target that is met.
+func (s *summing) hangsOnOtherTarget() bool {
+	if !s.review.HasOtherTargets || s.ruling.Kind == Keep {
+		return false
+	}
+	meets := func(row Row) bool {
+		seconds := s.figureOf(&row)
+		return seconds != nil && *seconds <= s.review.BoundSeconds
+	}
+	if s.ruling.onlyShowsSizes() {
+		return slices.ContainsFunc(s.review.Options, meets)
+	}
+	before, _ := s.sides()
+	return before != nil && meets(*before)
+}
+
+// buysNow reports whether the decision has a purchase, and puts no step before it.
+func (s *summing) buysNow() bool {
+	r := s.ruling
+	return r.NodesToBuy != nil && *r.NodesToBuy > 0 && r.BuyAfter == "" && !r.onlyShowsSizes()
+}
+
+// isUnchecked reports whether the log lacks the waits against which a simulation is checked.
+func (s *summing) isUnchecked() bool {
+	return s.review.Log != nil && s.Brief.Check == nil && notice.List(s.Findings).Has(notice.NoRecord)
 }
 
 func (s *summing) matchesPoorly() bool {
@@ -134,7 +165,9 @@ func (s *summing) ofHeadline() Summary {
 	}
 
 	sum.add(WhyPoint, why...)
-	sum.add(CostPoint, s.onPurchaseCost())
+	if s.buysNow() {
+		sum.add(CostPoint, s.onPurchaseCost())
+	}
 	sum.add(RiskPoint, risks...)
 	sum.add(FirstPoint, first...)
 	return sum
@@ -188,7 +221,7 @@ func (s *summing) footOf(c BarChart) string {
 	case c.Basis == Estimated:
 		return "Today's wait is recorded. The other figures are estimates, from a simulation of " + jobs + "."
 	}
-	if s.Brief.Check == nil && notice.List(s.Findings).Has(notice.NoRecord) {
+	if s.isUnchecked() {
 		return "The figures come from a simulation of " + jobs + ". The log has no waits to check them against."
 	}
 	return "The figures come from a simulation of " + jobs + "."

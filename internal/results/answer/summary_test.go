@@ -153,3 +153,73 @@ func TestAPurchaseComesWithItsQuotas(t *testing.T) {
 		}
 	}
 }
+
+func TestAPurchaseThatIsPutOffHasNeitherItsQuotasNorItsCost(t *testing.T) {
+	for buyAfter, want := range map[Precondition]bool{"": true, AfterRemedy: false, AfterTarget: false} {
+		s := purchaseOfFour(func(b *Brief, r *Review) {
+			b.Ruling.BuyAfter, b.QuotaAction, r.Cost = buyAfter, "Raise llm to 56.", new(9.0)
+		}).Summary()
+		if (pointOf(s, FirstPoint) != "") != want || (pointOf(s, CostPoint) != "") != want {
+			t.Errorf("after %q: points = %q, want the quotas and the cost: %t", buyAfter, s.Points, want)
+		}
+	}
+}
+
+func TestOptionsAreNoPurchase(t *testing.T) {
+	if steps := purchaseOfFour(func(b *Brief, _ *Review) { b.Ruling.Kind = Options }).Steps(); steps != nil {
+		t.Errorf("steps = %+v, want none", steps)
+	}
+}
+
+func TestASummaryDoesNotArgueFromATargetThatIsMet(t *testing.T) {
+	for bound, wantBars := range map[float64]int{6 * 3600: 2, 24 * 3600: 0} {
+		s := purchaseOfFour(func(_ *Brief, r *Review) { r.HasOtherTargets, r.BoundSeconds = true, bound }).Summary()
+		if len(s.Chart.Bars) != wantBars || (s.Title == "The headline.") != (wantBars == 0) {
+			t.Errorf("with a first target of %gs, %q has %d bars, want %d", bound, s.Title, len(s.Chart.Bars), wantBars)
+		}
+	}
+}
+
+func TestASummaryRecommendsNoneOfSomeTiedRows(t *testing.T) {
+	for _, isTie := range []bool{false, true} {
+		bars := purchaseOfFour(func(b *Brief, _ *Review) { b.Ruling.IsTie = isTie }).Summary().Chart.Bars
+		if strings.Contains(bars[1].Label, "recommended") == isTie {
+			t.Errorf("tie: %t; the bar is %q", isTie, bars[1].Label)
+		}
+	}
+}
+
+func TestTheSummaryOfAScheduleHasTheChanceOfAllMonths(t *testing.T) {
+	s := purchaseOfFour(func(b *Brief, r *Review) {
+		b.Ruling = Ruling{Kind: Keep, Nodes: new(12), NodesToBuy: new(0), Chance: new(0.8)}
+		b.Schedule, r.Headroom = &ScheduleTable{Leads: true}, 0.2
+		b.Scope.Purchases = []DatedPurchase{
+			{By: "month 1", Nodes: new(12), NodesToBuy: new(0), NodesWithHeadroom: new(12), Chance: new(0.8)},
+			{By: "month 2", Nodes: new(16), NodesToBuy: new(4), NodesWithHeadroom: new(20), Chance: new(0.5)},
+		}
+	}).Summary()
+	if !strings.Contains(s.Title, "50%") {
+		t.Errorf("title = %q, want a chance of 50%%", s.Title)
+	}
+}
+
+func TestTheBarsOfAWhatIfClaimNoMoreThanItsHeadline(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*Brief)
+		want   Bar
+	}{
+		"a gain":          {func(*Brief) {}, Bar{Role: AdvisedBar, Text: "2.0 hours"}},
+		"stranded jobs":   {func(b *Brief) { b.Effect.DropsWork = true }, Bar{Role: OptionBar, Text: "2.0 hours"}},
+		"a growing queue": {func(b *Brief) { b.Effect.LeastWaitSeconds = new(3600.0) }, Bar{Role: OptionBar, Text: "at least 1.0 hours"}},
+		"a shortfall":     {func(b *Brief) { b.Shortfalls = []Shortfall{{Of: OfCluster, UsedGPUs: 40, GPUs: 32}} }, Bar{Role: WorseBar, Text: "32 GPUs"}},
+	} {
+		got := purchaseOfFour(func(b *Brief, r *Review) {
+			b.Ruling, *r = Ruling{Kind: Effect}, Review{}
+			b.Effect = &EffectReview{Before: EffectFigures{P95WaitSeconds: new(36000.0)}, After: EffectFigures{P95WaitSeconds: new(7200.0)}, Waits: -1}
+			c.change(b)
+		}).Summary().Chart.Bars[1]
+		if got.Role != c.want.Role || got.Text != c.want.Text {
+			t.Errorf("%s: the bar after the change is %+v, want %+v", name, got, c.want)
+		}
+	}
+}

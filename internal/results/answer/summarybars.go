@@ -188,6 +188,8 @@ func (s *summing) chart() BarChart {
 	switch {
 	case s.Lead() == CauseLeads && !s.Decides() && len(WaitingParts(s.Brief.Check)) > 1:
 		return s.waitingChart()
+	case s.hangsOnOtherTarget():
+		return BarChart{}
 	case s.matchesPoorly(), s.Lead() == CauseLeads && !s.Decides():
 		return s.recordedChart()
 	case s.ruling.Kind == CannotTell:
@@ -211,7 +213,9 @@ func (s *summing) chart() BarChart {
 		switch {
 		case row.IsBase && !row.IsRival:
 			bar.Role = TodayBar
-		case row.Advised && s.marksAdvice() && s.ruling.BuyAfter == "": // otherwise the headline puts a step before it
+		case row.Advised && s.marksAdvice() && s.ruling.IsTie:
+			bar.Role, bar.Label = AdvisedBar, row.Name+" (about equally good)"
+		case row.Advised && s.marksAdvice() && s.ruling.BuyAfter == "" && !s.ruling.onlyShowsSizes(): // otherwise the headline puts a step before it
 			bar.Role, bar.Label = AdvisedBar, row.Name+" (recommended)"
 		}
 		if row.Kind == RecordedRow {

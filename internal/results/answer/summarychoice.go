@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -66,7 +68,7 @@ func (s *summing) ofChoice() Summary {
 func (s *summing) onSideEffect(before, after *Row) string {
 	for _, waste := range []struct{ key, format string }{
 		{metrics.MeanIdleKey, "The GPU-hours that go unused while jobs wait fall from %s to %s."},
-		{metrics.MeanRequeuesKey, "The number of job restarts falls from %s to %s."},
+		{metrics.MeanRequeuesKey, "The number of times that jobs are sent back to the queue falls from %s to %s."},
 	} {
 		const leastAmount = 10
 		from, to := before.Means.Known(waste.key), after.Means.Known(waste.key)
@@ -77,104 +79,169 @@ func (s *summing) onSideEffect(before, after *Row) string {
 	return ""
 }
 
+// advisesOnNetwork reports whether the headline advises another scheduler on the network that is enough, and the chart has room for it.
+func (n *Networks) advisesOnNetwork() bool {
+	return n.Advised != nil && n.Advised.Name == n.Enough.Name && n.Enough == n.Fastest && n.Worse != nil
+}
+
 // networkBars go from the fastest network to the first that is too slow.
 func (s *summing) networkBars() (bars []Bar) {
 	n := s.review.Networks
-	label := func(own Network) string {
-		if own.Scheduler == "" {
-			return own.Name
+	add := func(own Network, mark string, role BarRole) {
+		label := own.Name
+		if own.IsToday {
+			label = "Today's " + label
 		}
-		return own.Name + ", under " + own.Scheduler
+		if own.Scheduler != "" {
+			label += ", under " + own.Scheduler
+		}
+		bars = append(bars, Bar{Label: label + mark, Role: role, Value: own.Seconds})
 	}
-	if n.Enough != n.Fastest {
-		bars = append(bars, Bar{Label: label(n.Fastest), Role: OptionBar, Value: n.Fastest.Seconds})
+	switch {
+	case n.advisesOnNetwork():
+		add(n.Enough, "", TodayBar)
+		add(*n.Advised, " (recommended)", AdvisedBar)
+	case n.Enough == n.Fastest:
+		add(n.Enough, "", AdvisedBar)
+	default:
+		add(n.Fastest, "", OptionBar)
+		add(n.Enough, " (enough)", AdvisedBar)
 	}
-	bars = append(bars, Bar{Label: label(n.Enough) + " (enough)", Role: AdvisedBar, Value: n.Enough.Seconds})
 	if n.Worse != nil {
-		bars = append(bars, Bar{Label: label(*n.Worse), Role: WorseBar, Value: n.Worse.Seconds})
+		add(*n.Worse, "", WorseBar)
 	}
 	if n.Softened != nil {
-		bars = append(bars, Bar{Label: label(*n.Softened), Role: OptionBar, Value: n.Softened.Seconds})
+		add(*n.Softened, "", OptionBar)
 	}
 	return bars
 }
 
 func (s *summing) ofNetworks() Summary {
-	n, under := s.review.Networks, ""
+	n, under, verb := s.review.Networks, "", "choose"
 	if n.Scheduler != "" {
 		under = "under " + n.Scheduler + ", "
 	}
+	if n.Enough.IsToday {
+		verb = "keep"
+	}
 
-	title := fmt.Sprintf("%s%s are enough, since jobs end no later than with %s", under, n.Enough.Name, n.Fastest.Name)
+	title := fmt.Sprintf("%s%s are enough, since jobs are not clearly slower than with %s", under, n.Enough.Name, n.Fastest.Name)
 	switch {
 	case n.Worse == nil:
-	case n.Softened != nil && n.Softened.Seconds <= n.Enough.Seconds:
-		title = fmt.Sprintf("%syou need %s. To make do with %s, you would have to move to %s", under, n.Enough.Name, n.Worse.Name, n.Softened.Scheduler)
+	case n.advisesOnNetwork():
+		const format = "%s %s, and use %s. Under %s, %s would raise the delay %s"
+		title = fmt.Sprintf(format, verb, n.Enough.Name, n.Advised.Scheduler, n.Scheduler, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
 	case n.Enough == n.Fastest:
-		title = fmt.Sprintf("%syou need %s, because %s would raise the delay %s", under, n.Enough.Name, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
+		title = fmt.Sprintf("%s%s %s, because %s would raise the delay %s", under, verb, n.Enough.Name, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
 	default:
 		title = fmt.Sprintf("%s%s are enough, but %s would slow the jobs", under, n.Enough.Name, n.Worse.Name)
 	}
 	sum := Summary{Title: s.title(title), Chart: BarChart{Heading: headingOf(n.Metric), Metric: n.Metric, Basis: Simulated, Bars: s.timed(s.networkBars())}}
 
 	why := []string{"Uplinks are the network links between racks, and 4:1 has a quarter as many as 1:1."}
-	switch {
-	case n.Softened != nil && n.Softened.Scheduler == metrics.PolicyTitle("gang-topology"):
-		why = append(why, "Fewer links slow the jobs that span racks, unless the scheduler keeps each job together, as topology does.")
-	case n.Worse != nil:
+	if n.Worse != nil {
 		why = append(why, "Too few links slow the jobs that span racks.")
 	}
 	sum.add(WhyPoint, why...)
 	sum.add(CostPoint, "Fewer uplinks need fewer switches, whose prices are not counted here.")
-	var risks []string
-	if n.GuessesTraffic {
-		risks = append(risks, "The jobs' network traffic is a guess, so measure it before you buy a network.")
-	}
-	if n.GuessesRoutes {
-		risks = append(risks, "The figures assume Ethernet, and may differ on InfiniBand.")
-	}
-	sum.add(RiskPoint, risks...)
+	sum.add(RiskPoint, s.networkRisks()...)
+
 	var first []string
-	if n.Softened != nil {
+	switch {
+	case n.Softened == nil:
+	case n.Softened.Seconds <= n.Enough.Seconds:
+		first = append(first, fmt.Sprintf("If you want to save on switches with %s, move to %s before you do so.", n.Worse.Name, n.Softened.Scheduler))
+	default:
 		first = append(first, "Choose the scheduler before the network.")
 	}
-	if own := n.Advised; own != nil {
+	if own := n.Advised; own != nil && !n.advisesOnNetwork() {
 		first = append(first, fmt.Sprintf("With %s, use %s, whose delay is %s.", own.Name, own.Scheduler, s.unit.words(own.Seconds)))
 	}
 	sum.add(FirstPoint, first...)
 	return sum
 }
 
+// networkRisks leaves out the reservations of the headline, which limit the choice of a scheduler.
+func (s *summing) networkRisks() (risks []string) {
+	n := s.review.Networks
+	if n.GuessesTraffic {
+		risks = append(risks, "The jobs' network traffic is a guess, so measure it before you buy a network.")
+	}
+	risks = append(risks, lists.Map(s.holds.InHeadline(), s.onTest)...)
+	for _, doubt := range s.Doubts().OfWeight(notice.MayReverse).Without(notice.GuessedModels, notice.MayPack, notice.LongHold, notice.NoRecord) {
+		if s.holds.Test(doubt.Code) == nil {
+			risks = append(risks, SentencesOf(doubt.ForPage())[0])
+		}
+	}
+	if s.review.IsNewCluster {
+		risks = append(risks, madeUpRisk)
+	}
+	if s.isUnchecked() {
+		risks = append(risks, uncheckedRisk)
+	}
+	if n.GuessesRoutes {
+		risks = append(risks, "The figures assume Ethernet, and may differ on InfiniBand.")
+	}
+	return risks
+}
+
 // effectBars have both sides for the team that gains most and for the team that loses most. All jobs together stand in for a missing one.
 func (s *summing) effectBars() (bars []Bar) {
 	e := s.Brief.Effect
 	add := func(whose string, before, after float64, direction int) {
-		role := map[int]BarRole{-1: AdvisedBar, 0: OptionBar, 1: WorseBar}[direction]
-		bars = append(bars, Bar{Label: whose + ", " + e.Before.Name, Role: TodayBar, Value: before}, Bar{Label: whose + ", after the change", Role: role, Value: after})
+		changed := Bar{Label: whose + ", after the change", Role: map[int]BarRole{-1: AdvisedBar, 0: OptionBar, 1: WorseBar}[direction], Value: after}
+		if e.DropsWork && direction < 1 {
+			changed.Label, changed.Role = changed.Label+", with work left undone", OptionBar
+		}
+		bars = append(bars, Bar{Label: whose + ", " + e.Before.Name, Role: TodayBar, Value: before}, changed)
 	}
 
-	if teams := s.Brief.Teams; teams != nil && e.Jobs == "" && !e.After.IsEstimate { // the teams' waits are not corrected
+	// The teams' waits are not corrected, and do not say whose queue keeps growing.
+	if teams := s.Brief.Teams; teams != nil && e.Jobs == "" && !e.After.IsEstimate && e.LeastWaitSeconds == nil {
 		for i, outcome := range []TeamOutcome{Gains, Loses} {
 			if some := teams.with(outcome); some != nil && some[0].waitShows() {
-				add("Team "+text.OneLine(some[0].Team), *some[0].Today.P95WaitSeconds, *some[0].After.P95WaitSeconds, 2*i-1)
+				add(capital(metrics.TeamsInWords(some[0].Team)), *some[0].Today.P95WaitSeconds, *some[0].After.P95WaitSeconds, 2*i-1)
 			}
 		}
 	}
 	if ofTeams := bars; len(bars) < mostBars && e.Before.P95WaitSeconds != nil && e.After.P95WaitSeconds != nil {
 		bars = nil
-		add(capital(cmp.Or(e.Jobs, "all jobs")), *e.Before.P95WaitSeconds, *e.After.P95WaitSeconds, e.Waits)
+		add(capital(cmp.Or(e.Jobs, "all jobs")), *e.Before.P95WaitSeconds, *cmp.Or(e.LeastWaitSeconds, e.After.P95WaitSeconds), e.Waits)
 		bars = append(bars, ofTeams...)
 	}
 	return bars
 }
 
+// effectChart has the waits. If some work no longer fits, it has the GPUs instead, since the waits then depend on what the users give up.
+func (s *summing) effectChart() BarChart {
+	if shortfalls := s.Brief.Shortfalls; shortfalls != nil {
+		c := BarChart{Heading: "GPUs that the jobs use, and GPUs that they would have", Basis: Simulated}
+		for _, own := range shortfalls[:min(len(shortfalls), mostBars/2)] {
+			whose := capital(own.Subject())
+			used, left := own.gpuFigures()
+			c.Bars = append(c.Bars, Bar{Label: whose + ", mean use " + s.Brief.Effect.Before.Name, Role: TodayBar, Value: own.UsedGPUs, Text: used + " GPUs"},
+				Bar{Label: whose + ", available after the change", Role: WorseBar, Value: own.GPUs, Text: left + " GPUs"})
+		}
+		return c
+	}
+	if s.matchesPoorly() {
+		return s.recordedChart()
+	}
+
+	c := BarChart{Heading: headingOf(p95Metric), Metric: p95Metric, Basis: Simulated, Bars: s.timed(s.effectBars())}
+	if s.Brief.Effect.LeastWaitSeconds != nil && len(c.Bars) == 2 {
+		c.Bars[1].Text = "at least " + c.Bars[1].Text
+		if c.Bars[1].Role == AdvisedBar {
+			c.Bars[1].Role = OptionBar
+		}
+	}
+	return c
+}
+
 // ofEffect leaves the choice to the reader.
 func (s *summing) ofEffect() Summary {
 	e := s.Brief.Effect
-	sum := Summary{Title: s.headline[0].Text, Chart: BarChart{Heading: headingOf(p95Metric), Metric: p95Metric, Basis: Simulated, Bars: s.timed(s.effectBars())}}
-	if s.matchesPoorly() {
-		sum.Chart = s.recordedChart()
-	}
+	sum := Summary{Title: s.headline[0].Text, Chart: s.effectChart()}
 	if e.IsPlain && len(Only(s.headline, Decision)) == 1 && s.headline[0].Role == Decision {
 		sum.Title = s.effectTitle()
 	}
@@ -199,31 +266,38 @@ func (s *summing) ofEffect() Summary {
 			moves = "stays at " + s.unit.words(*after)
 		}
 		overall = []string{fmt.Sprintf("The wait of %s %s.", cmp.Or(e.Jobs, "all jobs together"), moves)}
-		if len(gaining) == 1 && len(losing) == 1 && e.Waits > 0 {
+		if len(gaining) == 1 && len(losing) == 1 && e.Waits > 0 && e.Jobs == "" {
 			const format = "The change pays only if the time of %s matters more to you than the time of %s."
 			overall = append(overall, fmt.Sprintf(format, text.OneLine(gaining[0].Team), text.OneLine(losing[0].Team)))
 		}
 	}
-	sum.add(OverallPoint, overall...)
+	if e.Jobs == "" {
+		sum.add(OverallPoint, overall...)
+	} else {
+		sum.add(WhyPoint, overall...)
+	}
 	sum.add(RiskPoint, s.risks()...)
 	return sum
 }
 
-// effectTitle says whether the waits get longer or shorter overall.
+// effectTitle says whether the waits get longer or shorter, for all jobs or for the jobs around an outage.
 func (s *summing) effectTitle() string {
-	e := s.Brief.Effect
-	ofAction, ofChange := "makes no clear difference to the waits overall", "the waits do not clearly change overall"
+	e, scope := s.Brief.Effect, " overall"
+	if e.Jobs != "" {
+		scope = " for " + e.Jobs
+	}
+	ofAction, ofChange := "makes no clear difference to the waits"+scope, "the waits do not clearly change"+scope
 	switch {
 	case e.Waits*e.Delays < 0:
 		ofAction, ofChange = "makes some waits shorter and others longer", "some waits get shorter and others longer"
 	case e.Waits > 0:
-		ofAction, ofChange = "makes waits longer overall", "waits get longer overall"
+		ofAction, ofChange = "makes waits longer"+scope, "waits get longer"+scope
 	case e.Waits < 0:
-		ofAction, ofChange = "makes waits shorter overall", "waits get shorter overall"
+		ofAction, ofChange = "makes waits shorter"+scope, "waits get shorter"+scope
 	case e.Delays > 0:
-		ofAction, ofChange = "makes jobs end later overall", "jobs end later overall"
+		ofAction, ofChange = "makes jobs end later"+scope, "jobs end later"+scope
 	case e.Delays < 0:
-		ofAction, ofChange = "makes jobs end sooner overall", "jobs end sooner overall"
+		ofAction, ofChange = "makes jobs end sooner"+scope, "jobs end sooner"+scope
 	}
 
 	clause := "with " + e.Change + ", " + ofChange

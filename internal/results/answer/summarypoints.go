@@ -83,7 +83,7 @@ func (s *summing) onWaiting() []string {
 	case parts[0].Share == w.NodesShare:
 		return []string{fmt.Sprintf("A lack of free GPUs caused %s of the waiting.", share)}
 	case s.isMostlyUnexplained():
-		return []string{fmt.Sprintf("For %s of the waiting, the log shows no lack of GPUs, so more nodes may not help.", share)}
+		return []string{fmt.Sprintf("For %s of the waiting in the whole period, the log shows no lack of GPUs, so more nodes may not help.", share)}
 	}
 	return []string{fmt.Sprintf("In the log, %s of the waiting was %s.", share, parts[0].Label)}
 }
@@ -117,8 +117,26 @@ func (s *summing) onRise() string {
 	if !t.IsRising() {
 		return ""
 	}
+	if gpus := s.review.TodaysGPUs; gpus > t.Recent && s.WhatIfChanges() == nil {
+		const format = "Mean demand rose from %s to %s of today's %s in the last four weeks%s."
+		return fmt.Sprintf(format, text.Number(t.Earlier, 0), text.Number(t.Recent, 0), tableprint.GPUs(gpus), sourceOf(t))
+	}
 	return fmt.Sprintf("Demand rose from %s GPUs to %s in the last four weeks%s.", text.Number(t.Earlier, 0), text.Number(t.Recent, 0), sourceOf(t))
 }
+
+// onBurst is "" unless the jobs of a few days had most of the logged waiting.
+func (s *summing) onBurst() string {
+	b := s.review.Burst
+	if b == nil {
+		return ""
+	}
+	return fmt.Sprintf("One burst of %s caused %s of the logged waiting, and may not recur.", text.Count(b.Days, "day"), percent(b.Share))
+}
+
+const (
+	uncheckedRisk = "The log has no waits, so nothing confirms the simulated ones."
+	madeUpRisk    = "The jobs are made up, and real jobs may need more."
+)
 
 // reservations returns the sentences that limit the headline, apart from those that a summary has in other words.
 func (s *summing) reservations() (sentences []string) {
@@ -143,7 +161,7 @@ func (s *summing) risks(chances ...string) []string {
 		risks = slices.Insert(risks, min(1, len(risks)), "The simulation does not reproduce the recorded waits well, so its forecasts are unsure.")
 	}
 	if s.review.IsNewCluster {
-		risks = append(risks, "The jobs are made up, and real jobs may need more.")
+		risks = append(risks, madeUpRisk)
 	}
 	risks = slices.Concat(risks, s.reservations(), s.review.Savings, chances)
 
@@ -184,7 +202,7 @@ func (s *summing) preparations() (steps []string) {
 	if s.isMostlyUnexplained() {
 		return append([]string{"Find out why jobs waited."}, s.onWaiting()...)
 	}
-	if toBuy := s.ruling.NodesToBuy; toBuy != nil && *toBuy > 0 {
+	if s.buysNow() {
 		steps = append(steps, s.QuotaAction())
 	}
 
@@ -225,13 +243,15 @@ func (c TeamChange) waitShows() bool {
 // onTeams is a sentence on some teams with one outcome, of which it names the first. verb is "gains" or "loses".
 func (s *summing) onTeams(teams []TeamChange, verb string) string {
 	c := teams[0]
-	name, moves := "team "+text.OneLine(c.Team), "falls"
+	name, moves := metrics.TeamsInWords(c.Team), "falls"
 	if c.Outcome == Loses {
 		moves = "rises"
 	}
 
 	var clause string
 	switch before, after := c.Today.JobDelaySeconds, c.After.JobDelaySeconds; {
+	case c.IsShort && isWholeShare(*c.WorkNotFitting):
+		clause = "none of the work of " + name + " fits any longer"
 	case c.IsShort:
 		clause = fmt.Sprintf("at least %s of the work of %s no longer fits", leastPercent(*c.WorkNotFitting), name)
 	case c.MoreUndoneJobs > 0:
@@ -240,6 +260,8 @@ func (s *summing) onTeams(teams []TeamChange, verb string) string {
 		clause = fmt.Sprintf("%s finishes %s", name, text.Count(-c.MoreUndoneJobs, "more job"))
 	case c.EndsJobsEarly:
 		clause = "some jobs of " + name + " end early"
+	case c.waitShows() && c.Outcome == Loses && s.Brief.Effect != nil && s.Brief.Effect.LeastWaitSeconds != nil:
+		clause = fmt.Sprintf("the wait of %s rises from %s to at least %s", name, s.unit.words(*c.Today.P95WaitSeconds), s.unit.words(*c.After.P95WaitSeconds))
 	case c.waitShows():
 		clause = fmt.Sprintf("the wait of %s %s %s", name, moves, s.unit.fromTo(*c.Today.P95WaitSeconds, *c.After.P95WaitSeconds))
 	case before != nil && after != nil:

@@ -39,6 +39,8 @@ func (s *summing) goal() string {
 	before, _ := s.sides()
 	today, bound := s.figureOf(before), s.review.BoundSeconds
 	switch {
+	case s.hangsOnOtherTarget():
+		return "meeting all targets"
 	case bound == 0:
 		return "meeting the target"
 	case today == nil || *today <= bound || s.boundOf(before) != "" || s.matchesPoorly():
@@ -75,7 +77,7 @@ func (s *summing) ofSize() Summary {
 	chance := s.chance(toBuy > 0)
 	var onChance []string
 	if toBuy == 0 && chance != (Chance{}) || s.ruling.BuyAfter == AfterChanges && chance != (Chance{}) { // otherwise the title has it
-		onChance = []string{fmt.Sprintf("A future month has %s of meeting the target.", chance.asObject())}
+		onChance = []string{fmt.Sprintf("A future month may be busier, and has %s of meeting the target.", chance.asObject())}
 	}
 	if r := s.ruling; r.HasSaferSize() {
 		onChance = append(onChance, s.onSafer(r.SaferToBuy(), s.review.SaferCost, r.ChanceWithHeadroom))
@@ -85,8 +87,16 @@ func (s *summing) ofSize() Summary {
 		onChance = []string{"A future month has other jobs, and a busier one can miss the target."}
 	}
 
+	if toBuy == 0 && s.isUnchecked() {
+		onChance = slices.Insert(onChance, 0, uncheckedRisk)
+	}
+	risks := s.risks(onChance...)
+	if toBuy == 0 && chance != (Chance{}) && !s.isUnchecked() && risks[0] == onChance[0] {
+		sum.OnChance = risks[0]
+	}
+
 	first := s.preparations()
-	if stage := s.review.FirstStage; stage > 0 {
+	if stage := s.review.FirstStage; stage > 0 && s.buysNow() {
 		first = slices.Insert(first, 0, fmt.Sprintf("You may buy %d of the nodes as a first stage, and then measure again.", stage))
 	}
 
@@ -96,11 +106,14 @@ func (s *summing) ofSize() Summary {
 	case toBuy == 0:
 		sum.add(WhyPoint, slices.Concat(s.onCause(), s.onChanges())...)
 		sum.add(CostPoint, s.onSettingsCost(), s.onSparedPurchase())
+	case !s.buysNow():
+		sum.add(WhyPoint, s.reasonsToBuy()...)
+		sum.add(CostPoint, "Changing the settings needs no new nodes.", s.onPurchaseCost())
 	default:
 		sum.add(WhyPoint, s.reasonsToBuy()...)
 		sum.add(CostPoint, s.onTotal(), cmp.Or(s.onPurchaseCost(), "No price was given for the nodes."))
 	}
-	sum.add(RiskPoint, s.risks(onChance...)...)
+	sum.add(RiskPoint, risks...)
 	sum.add(FirstPoint, first...)
 	return sum
 }
@@ -109,6 +122,10 @@ func (s *summing) ofSize() Summary {
 func (s *summing) sizeTitle(action string) string {
 	toBuy := *s.ruling.NodesToBuy
 	purchase := "buy " + cmp.Or(s.review.Purchase, text.Count(toBuy, "node"))
+	noNodes := "buy no nodes"
+	if s.review.MayFallShort {
+		noNodes = "buy no nodes yet"
+	}
 	failing := lists.Find(s.holds.InHeadline(), func(t *Held) bool { return t.Outcome == metrics.Fails })
 
 	switch {
@@ -120,10 +137,14 @@ func (s *summing) sizeTitle(action string) string {
 		return "buy nothing, because the cluster meets the target as it is"
 	case toBuy == 0 && failing != nil:
 		return fmt.Sprintf("%s. That meets the target without new nodes, but not %s", action, failing.Clause)
+	case toBuy == 0 && s.isUnchecked(): // its figures would look more exact than they are
+		return fmt.Sprintf("%s, and %s. In a simulation, that is enough to meet the target", action, noNodes)
+	case toBuy == 0 && s.gain() != "" && s.review.Log != nil:
+		return fmt.Sprintf("%s, and %s. For the logged jobs, that would have cut %s", action, noNodes, s.gain())
 	case toBuy == 0 && s.gain() != "":
-		return fmt.Sprintf("%s, and buy no nodes. That should cut %s", action, s.gain())
+		return fmt.Sprintf("%s, and %s. In a simulation, that cuts %s", action, noNodes, s.gain())
 	case toBuy == 0:
-		return action + ", and buy no nodes"
+		return action + ", and " + noNodes
 	case s.ruling.BuyAfter == AfterChanges:
 		return fmt.Sprintf("first %s, and %s only if jobs then still wait too long", cmp.Or(action, s.review.Action, "change the scheduler's settings"), purchase)
 	}
@@ -180,10 +201,13 @@ func (s *summing) onSparedPurchase() string {
 		return ""
 	}
 	nodes := text.Count(row.Nodes-*s.ruling.Nodes, "more node")
-	if row.AddedCost == nil {
-		return fmt.Sprintf("The alternative is %s.", nodes)
+	if row.AddedCost != nil {
+		nodes += ", for " + s.money(*row.AddedCost) + " a month"
 	}
-	return fmt.Sprintf("The alternative is %s, for %s a month.", nodes, s.money(*row.AddedCost))
+	if s.review.MayFallShort {
+		return fmt.Sprintf("If the real waits still miss the target, buy up to %s.", nodes)
+	}
+	return fmt.Sprintf("The alternative is %s.", nodes)
 }
 
 // onSafer words the whole purchase with headroom. Its cost and its chance may be nil.
@@ -215,9 +239,9 @@ func (s *summing) ofSchedule() Summary {
 		return s.ofHeadline()
 	}
 
-	schedule := &Schedule{Rows: months, Today: *months[0].Nodes - *months[0].NodesToBuy}
+	schedule := &Schedule{Rows: months, Today: *months[0].Nodes - *months[0].NodesToBuy, Headroom: s.review.Headroom}
 	orders, last := schedule.orders(minimumOf), months[len(months)-1]
-	total, chance := *last.Nodes-schedule.Today, s.chance(*months[0].NodesToBuy > 0)
+	total, chance := *last.Nodes-schedule.Today, schedule.chance()
 
 	// 1. The title has the whole purchase, and the date by which it begins.
 	purchase := "buy no nodes up to and including " + monthOf(last)
@@ -253,9 +277,12 @@ func (s *summing) ofSchedule() Summary {
 		}
 		sum.Chart.Bars = append(sum.Chart.Bars, nodesBar(label, OptionBar, *safer))
 		onSafer = []string{"The minimum has no room for a busier month.", s.onSafer(*safer-schedule.Today, last.AddedCostWithHeadroom, last.ChanceWithHeadroom)}
-		if total == 0 {
+		if total == 0 || s.onBurst() != "" {
 			onSafer = onSafer[1:]
 		}
+	}
+	if total > 0 && s.onBurst() != "" && s.review.Savings == nil {
+		onSafer = slices.Insert(onSafer, 0, s.onBurst())
 	}
 
 	// 3. The points have the growth, which no log shows.

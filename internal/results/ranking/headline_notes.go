@@ -40,7 +40,7 @@ func (h *Headline) withHoldsOfChoice(notes notice.List) notice.List {
 
 	var kept notice.List
 	for _, n := range notes {
-		if n.Code == longHold && !ofChoice.Contains(n) {
+		if n.Code == notice.LongHold && !ofChoice.Contains(n) {
 			kept.Add(ofChoice...)
 			n = n.Weighing(notice.Background)
 		}

@@ -13,8 +13,6 @@ import (
 // The simulated operator steps in only if two gangs hold GPUs. One alone can hold most of a cluster for months, and no
 // real site would let it.
 
-const longHold notice.Code = "long-hold"
-
 // decisiveHold is the share of a cluster's GPUs from which a long hold can account for the delays.
 const decisiveHold = 0.1
 
@@ -57,9 +55,9 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	}
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), length)
 	if !worst.RestsOnHold() {
-		return notice.List{notice.Warning(longHold, "%s, %s.", worst.openingOfRow(), fact)}
+		return notice.List{notice.Warning(notice.LongHold, "%s, %s.", worst.openingOfRow(), fact)}
 	}
-	n := notice.Doubt(longHold, "%s, %s. The delays of that row assume that nobody kills that job.", worst.openingOfRow(), fact)
+	n := notice.Doubt(notice.LongHold, "%s, %s. The delays of that row assume that nobody kills that job.", worst.openingOfRow(), fact)
 	if worst == implied {
 		n = n.WithShort("%s", text.Sentence(fact+". The delays assume that nobody kills it"))
 	}

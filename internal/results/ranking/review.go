@@ -129,6 +129,13 @@ func (e *Effect) review() *answer.EffectReview {
 	r.Waits = direction(r.Before.P95WaitSeconds, r.After.P95WaitSeconds)
 
 	after := e.After.Setup
+	r.DropsWork = e.strandedJobs() > 0 || after.setup().EndsJobsEarly
+	if e.waitIsLowerBound() {
+		r.LeastWaitSeconds = r.After.P95WaitSeconds
+		if expected := e.After.ExpectedWait; expected != nil && r.Jobs == "" {
+			r.LeastWaitSeconds = &expected.LowSeconds
+		}
+	}
 	losesWork := after.Amount(metrics.UndoneJobs) != e.Before.Setup.Amount(metrics.UndoneJobs) || e.Shortfalls != nil || after.setup().EndsJobsEarly
 	hasWaits := r.Before.P95WaitSeconds != nil && r.After.P95WaitSeconds != nil && !e.waitIsLowerBound()
 	r.IsPlain = hasWaits && !losesWork && after.jobStart() == nil && !e.changesPreemption()

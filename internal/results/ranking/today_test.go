@@ -271,7 +271,7 @@ func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {
 		gangs := fromToday("gang", metrics.GangStep, 10)
 		recommend(today, gangs, "admit whole gangs", "gang-admission")
 		f := besideKubernetes(today, gangs)
-		notes := Notes(f).Only(longHold)
+		notes := Notes(f).Only(notice.LongHold)
 		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), " 113 holds") || notes[0].InHeadline() != isDecisive {
 			t.Errorf("%v GPUs: the notes are %+v", gpus, notes)
 		}

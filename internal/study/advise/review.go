@@ -9,7 +9,7 @@ import (
 func (a *Answer) withReview(b *answer.Brief) *answer.Brief {
 	b.Review = func() answer.Review {
 		r := answer.Review{Log: a.Log, IsNewCluster: a.Expected != nil, Options: ranking.OptionsOfChanges(b.Rows), Changes: ranking.ChangeSteps(b.Ruling)}
-		r.IsPlain = a.Verdict == Change && a.guessLabel() == ""
+		r.IsPlain, r.Concerns = a.Verdict == Change && a.guessLabel() == "", a.concerns()
 		return r
 	}
 	return b

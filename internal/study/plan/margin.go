@@ -18,7 +18,12 @@ const narrowly = 1.15
 // changesMayFallShort reports whether a plan spares a purchase by changes that leave over half of the target's wait, or four fifths after a good match.
 func (s *steps) changesMayFallShort(p *Plan) bool {
 	sparesPurchase := p.Kind == answer.MakeChanges && s.asIs.need().nodes > 0
-	if !sparesPurchase || p.Match == nil || p.After.Range == nil {
+	return sparesPurchase && p.meetsNarrowly()
+}
+
+// meetsNarrowly reports whether the error of the simulation could take the decided wait beyond the target.
+func (p *Plan) meetsNarrowly() bool {
+	if p.Match == nil || p.After == nil || p.After.Range == nil {
 		return false
 	}
 	if *p.Match == record.Good {

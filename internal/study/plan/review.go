@@ -20,6 +20,11 @@ func (p *Plan) review() answer.Review {
 	r := answer.Review{Log: p.Log, IsNewCluster: p.IsWhole, Currency: p.Currency, Metric: p.Metric, BoundSeconds: p.Bound}
 	r.RecordedSeconds, r.Action, r.Options = p.Today.Recorded, cmp.Or(p.Action, actionOf(p.Changes)), p.options()
 	r.IsPlain = p.Mix == nil && p.AfterRemedy == nil && !p.hasRemedy()
+	r.HasOtherTargets, r.Headroom = len(p.Targets) > 1, p.Headroom
+	r.MayFallShort = p.Kind == answer.MakeChanges && file.Or(p.Nodes.AsIs, 0) > p.Nodes.Today && p.meetsNarrowly()
+	if p.LookBack != nil {
+		r.Burst, r.TodaysGPUs = p.LookBack.Burst, p.LookBack.GPUs
+	}
 	if p.WhatIf != nil {
 		r.WhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords)
 	}
@@ -39,10 +44,14 @@ func (p *Plan) review() answer.Review {
 	if p.Choice != nil {
 		r.Purchase = p.Choice.Owned.Purchase()
 	}
-	if p.Cost != nil {
+	toBuy, hasSaferSize := file.Or(p.Nodes.ToBuy, 0), p.After != nil && file.Or(p.Nodes.WithHeadroom, 0) > p.After.Nodes
+	if toBuy > 0 && !hasSaferSize && len(p.Warnings.Only(hiddenDemandCodes...)) > 0 {
+		r.Purchase = "about " + cmp.Or(r.Purchase, text.Count(toBuy, "node"))
+	}
+	if p.Cost != nil && p.Mix == nil { // the cost of a mix is the whole bill
 		r.Cost = &p.Cost.Amount
 	}
-	if p.HeadroomCost != nil {
+	if p.HeadroomCost != nil && p.Mix == nil {
 		r.SaferCost = &p.HeadroomCost.Amount
 	}
 	if p.FirstStage != nil {

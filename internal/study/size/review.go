@@ -13,6 +13,12 @@ func (a *Answer) review(b *answer.Brief) answer.Review {
 	r := answer.Review{Log: a.Log, Currency: a.Currency(), IsNewCluster: a.Log == nil && a.Policies[0].Today == nil}
 	r.Changes = ranking.ChangeSteps(b.Ruling)
 	targets := a.question.Targets
+	r.HasOtherTargets, r.Headroom = len(targets) > 1, a.question.Headroom
+	for _, f := range a.Policies {
+		if f.Choice != nil && (len(a.Policies) == 1 || f.Policy == b.Ruling.Policy) {
+			r.Purchase = f.Choice.Owned.Purchase()
+		}
+	}
 	if len(targets) == 0 || !targets[0].BoundsTime() {
 		return r
 	}

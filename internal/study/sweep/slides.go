@@ -90,7 +90,7 @@ func (r briefing) addOptions(own *answer.Review, b *answer.Brief) {
 		own.Metric = metrics.JobDelay
 	}
 	if len(r.targets) > 0 && r.targets[0].Metric == own.Metric {
-		own.BoundSeconds = r.targets[0].Value
+		own.BoundSeconds, own.HasOtherTargets = r.targets[0].Value, len(r.targets) > 1
 	}
 
 	setups := r.PairOfDemands()
@@ -204,7 +204,7 @@ func (r briefing) networks() *answer.Networks {
 		n.Metric, m = metrics.JobDelay, jobDelay
 	}
 	network := func(s *Setup) answer.Network {
-		own := answer.Network{Name: d.Phrase(s), Seconds: m.Mean(s)}
+		own := answer.Network{Name: d.Phrase(s), Seconds: m.Mean(s), IsToday: r.MarksToday(s, d)}
 		if r.ComparesPolicies() {
 			own.Scheduler = r.schedulerInWords(s)
 		}
