@@ -1,15 +1,16 @@
 package deck
 
 import (
-	"fmt"
 	"cmp"
+	"fmt"
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file has the first two slides of a review.
@@ -44,7 +45,10 @@ func (r Result) evidence() *Slide {
 	if changes := r.whatIf(); changes != nil && r.ruling().Kind != answer.Effect {
 		s.Words = "These figures are with " + text.Few(changes, 2) + "."
 	}
-	s.Words = plots.JoinSentences(append([]string{s.Words}, c.Reservations()...)...)
+	if table := r.Answer.Brief.Schedule; table.IsDecision() && len(table.Groups) == 2 && table.Groups[0].Chance != "" {
+		s.Words = plots.JoinSentences(s.Words, "Each percentage is the chance that a month meets the target on that many nodes.")
+	}
+	s.Words = plots.JoinSentences(append([]string{s.Words, r.onRecentMiss()}, c.Reservations()...)...)
 	if r.matchesPoorly() && !r.causeLeads() {
 		s.Words = plots.JoinSentences(s.Words, unsureFigures)
 	}
@@ -72,6 +76,7 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 		first, last := months[0], months[len(months)-1]
 		return fmt.Sprintf("The cluster needs at least %s in %s, and %d in %s.", text.Count(*first.Nodes, "node"), monthOf(first), *last.Nodes, monthOf(last))
 	case months != nil || advised == nil || base == nil || m.of(*advised) == nil || m.of(*base) == nil || result.Ruling.BuyAfter != "":
+	case result.Ruling.IsTie || result.Ruling.Kind == answer.Options || r.Answer.Review().HasOtherTargets:
 	case advised.IsBase && advised.Nodes > 0:
 		return fmt.Sprintf("On today's %s, the %s is %s over the whole period.", text.Count(advised.Nodes, "node"), m.title, m.text(*advised))
 	case !advised.IsBase && m.text(*advised) != m.text(*base):
@@ -81,6 +86,15 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 		return headline[0]
 	}
 	return c.Finding()
+}
+
+// onRecentMiss is "" unless the last four weeks missed the target, which a figure of the whole period hides.
+func (r Result) onRecentMiss() string {
+	holds := r.Answer.Holds()
+	if t := holds.Test(notice.LastWeeks); t != nil && t.Outcome == metrics.Fails {
+		return holds.Sentence(*t)
+	}
+	return ""
 }
 
 // isOutgrown reports whether the headline rejects its own schedule, since later jobs of the log already miss the target.

@@ -207,8 +207,12 @@ func withTeams(r Result, count int) Result {
 
 func TestTheSlideOfTheGainsKeepsTheTeamThatLoses(t *testing.T) {
 	r := withTeams(resultWithRows("plan", 2, "borrowing"), 20)
+	if lines := r.gains().Chart.Panels[0].Uprights; lines != nil {
+		t.Errorf("the line %v crosses the figures of the short bars", lines)
+	}
+	r.Targets = []string{"p95<=4h"}
 	waits := r.gains().Chart.Panels[0]
-	if got, want := waits.Bars.Layers[1].Values, []float64{60, 60, 60, 60, 60, 72000}; !slices.Equal(got, want) || waits.Uprights[0].X != 3600 {
+	if got, want := waits.Bars.Layers[1].Values, []float64{60, 60, 60, 60, 60, 72000}; !slices.Equal(got, want) || waits.Uprights[0].X != 4*3600 {
 		t.Errorf("waits = %v beside %v, want %v beside the target", got, waits.Uprights, want)
 	}
 	if !strings.Contains(r.onTeamsAboveTarget(), "team 19") {
@@ -377,6 +381,7 @@ func TestTheWeightiestRisksComeFirstAndTheAppendixHasTheRest(t *testing.T) {
 func TestTheSlideOnRisksMarksTheTestThatFails(t *testing.T) {
 	for outcome, want := range map[metrics.HeldOutcome][]int{metrics.Fails: {2}, metrics.StillHolds: nil} {
 		r := resultWithRows("plan", 2, "borrowing")
+		r.Answer.Brief.Check = &metrics.LogCheck{Match: "good"}
 		tests := []answer.Held{
 			{Code: notice.OtherStart, Clause: "if the cluster started empty", Outcome: metrics.StillHolds},
 			{Code: notice.MoreDemand, Clause: "with 5% more demand", Outcome: outcome, Metric: "wait.p95_seconds", Seconds: new(9000.0)},
@@ -398,5 +403,18 @@ func TestTheCostsOfTheTeamsAddUpToTheCostOfTheCluster(t *testing.T) {
 	panels := r.teams().Chart.Panels
 	if got, want := lists.Sum(panels[len(panels)-1].Bars.Layers[0].Values), 2*(7800+2200.0); got != want {
 		t.Errorf("the costs of %q add up to %g, want %g", panels[0].Bars.Categories, got, want)
+	}
+}
+
+func TestACaveatThatWeighsMostIsTheMarkedRowAndHidesNoTest(t *testing.T) {
+	r := resultWithRows("plan", 2, "borrowing")
+	r.Answer.Brief.Check, r.Answer.Findings = &metrics.LogCheck{Match: "good"}, notice.Findings{notice.Doubt("grave", "Grave.")}
+	r.Answer.Brief.Holds = &metrics.Holds{Decision: metrics.NodesKept, BoundSeconds: 3600, Tests: []answer.Held{
+		{Code: notice.OtherStart, Clause: "if the cluster started empty", Outcome: metrics.Shifts, Metric: "wait.p95_seconds", Seconds: new(3000.0)},
+		{Code: notice.MoreDemand, Clause: "with 5% more demand", Outcome: metrics.StillHolds},
+	}}
+	s := r.trust()
+	if s.Title != s.Table.Rows[0][0] || !slices.Equal(s.Table.Bold, []int{0}) || len(s.Table.Rows) != 2 || len(s.Table.Notes) != 1 {
+		t.Errorf("%q stands over %+v, want its own row, the test that shifts the wait, and a note on the other", s.Title, s.Table)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -57,7 +58,15 @@ func (r Result) inWords(teams []answer.TeamChange) string {
 	if len(teams) > 2 {
 		return text.Count(len(teams), r.teamNoun())
 	}
-	return text.List(lists.Map(teams, func(c answer.TeamChange) string { return r.teamNoun() + " " + text.OneLine(c.Team) }))
+	return text.List(lists.Map(teams, func(c answer.TeamChange) string { return named(r.teamNoun(), c.Team) }))
+}
+
+// named puts the noun before the name of a team or a user, unless the name of a team has that noun already.
+func named(noun, name string) string {
+	if noun == "team" {
+		return metrics.TeamsInWords(name)
+	}
+	return noun + " " + text.OneLine(name)
 }
 
 func (r Result) teamsThat(outcome answer.TeamOutcome) []answer.TeamChange {
@@ -68,7 +77,7 @@ func (r Result) teamsThat(outcome answer.TeamOutcome) []answer.TeamChange {
 func (r Result) changeOfTeams() string {
 	advised := answer.AdvisedRow(r.Answer.Result().Rows, r.ruling())
 	switch {
-	case advised != nil && (r.Answer.Review().MayWait && r.schedule() == nil || r.teamsLackWhatIf()): // the row has more than the headline recommends now
+	case advised != nil && (r.Answer.Review().MayWait && r.schedule() == nil || r.teamsLackWhatIf() || r.ruling().IsTie): // the row has more than the headline recommends now
 		return `the option "` + advised.Name + `"`
 	case !r.Answer.Brief.Teams.IsOfWhatIf:
 		return "the recommended option"
@@ -150,7 +159,7 @@ func (r Result) gainsChart() *plots.Chart {
 
 	panel := func(title string, of func(answer.TeamFigures) *float64) figure.Panel {
 		longest := time.Minute.Seconds()
-		layers := []figure.Layer{{Name: before, Color: beforeColor}, {Name: after, Color: afterColor}}
+		layers := []figure.Layer{{Name: before, Color: barColors[answer.TodayBar]}, {Name: after, Color: afterColor}}
 		for _, c := range shown {
 			for i, seconds := range []*float64{of(c.Today), of(c.After)} {
 				words := tableprint.RoundedWait(seconds)
@@ -167,7 +176,8 @@ func (r Result) gainsChart() *plots.Chart {
 	waits := panel("simulated p95 wait", func(f answer.TeamFigures) *float64 { return f.P95WaitSeconds })
 	delays := panel("simulated job delay", func(f answer.TeamFigures) *float64 { return f.JobDelaySeconds })
 	waits.Bars.Categories = lists.Map(shown, func(c answer.TeamChange) string { return text.OneLine(c.Team) + " (" + outcomeOf(c) + ")" })
-	if target := r.p95Target(); target > 0 {
+	const leastShare = 0.1 // of the axis, below which the line would cross the figures of the short bars
+	if target := r.p95Target(); target > leastShare*waits.X.Max {
 		waits.X = plots.SecondsAxis("dashed: the target of "+answer.TargetInWords(target), max(waits.X.Max, target))
 		waits.Uprights = []figure.Upright{{X: target}}
 	}
@@ -200,6 +210,8 @@ func outcomeOf(c answer.TeamChange) string {
 		return "may be chance"
 	case c.Outcome == answer.IsLevel:
 		return "no clear change"
+	case c.Outcome == answer.Gains && c.Today.P95WaitSeconds != nil && file.Or(c.After.P95WaitSeconds, 0) > *c.Today.P95WaitSeconds:
+		return "gains only on average"
 	}
 	return string(c.Outcome)
 }

@@ -137,7 +137,10 @@ func (r Result) period() *Slide {
 	use.X = weeksAxis(weeks, use.Stack.Edges, r.LookBack.From != "", float64(r.LookBack.FromDay)+skipped)
 	c := plots.NewChart("GPUs in use, by week", "", use)
 	s := &Slide{Kind: PeriodSlide, Title: r.periodTitle(weeks.hasStarts()), Chart: c, Foot: r.logFoot()}
-	s.Words = plots.JoinSentences(r.onBurst(), cmp.Or(r.onGrowth(), onLastWeek(ofAll)))
+	if burst := r.onBurst(); burst != "" { // it weighs more than the mean use
+		s.Title, s.Words = burst, s.Title
+	}
+	s.Words = plots.JoinSentences(s.Words, cmp.Or(r.onGrowth(), onLastWeek(ofAll)))
 	if waits := weeklyWaitsPanel(ofAll, use); waits != nil {
 		c.Panels[0].X.Label = ""
 		c.Panels = append(c.Panels, *waits)
@@ -436,7 +439,7 @@ func teamsTitleOf(months history, teams []string, noun string) string {
 		return cmp.Or(cmp.Compare(file.Or(a.WaitP95, 0), file.Or(b.WaitP95, 0)), cmp.Compare(a.GPUHours, b.GPUHours))
 	})
 
-	team := noun + " " + text.OneLine(longest.Team)
+	team := named(noun, longest.Team)
 	if longest.Team == plots.NoTeam {
 		team = "the jobs without a " + noun
 	}

@@ -7,12 +7,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // This file has the assumptions in the appendix of a deck.
@@ -26,11 +26,11 @@ func (r Result) assumptions() []*Slide {
 	grounds := slices.Concat(r.groundsOfSite(), r.Answer.Grounds())
 	_, caveats := r.risks()
 	for i, caveat := range plots.WithMarksOf(nil, r.Answer, lists.Map(caveats, notice.Note.ForPage)) {
-		source := answer.FromMeasuring
+		subject, source := "Caveat", answer.FromMeasuring
 		if limitsModel(caveats[i]) || r.Answer.Assumptions.Has(caveats[i].Code) {
-			source = answer.FromGuess
+			subject, source = "Simulation", answer.FromGuess
 		}
-		grounds = append(grounds, answer.Ground{Subject: "Lesser caveat", Value: caveat, Source: source})
+		grounds = append(grounds, answer.Ground{Subject: subject, Value: caveat, Source: source})
 	}
 	t.Rows = lists.Map(lists.Distinct(grounds), func(g answer.Ground) []string { return []string{g.Subject, g.Value, string(g.Source)} })
 	slides := paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: what the answer rests on", Table: t, Foot: r.Answer.Brief.Subject})

@@ -69,6 +69,9 @@ func (all Review) options() *Slide {
 	s.Table = tableOf(table)
 	if lead.ruling().Kind == answer.Effect && len(table.Rows) == 2 && len(table.Headings) == 1 {
 		s.Table = turned(s.Table)
+		if at := slices.IndexFunc(table.Columns, func(c answer.Column) bool { return c.ID == answer.WaitColumn }); at >= 0 && lead.comparesWaits() {
+			s.Table.Bold = []int{at}
+		}
 	}
 
 	legend := lists.Filter(lead.Answer.ForSlides().Screen(answer.Page).Terms, func(term answer.Sentence) bool { return !term.IsDetail && (!term.IsBackground || term.Of != "") })
@@ -82,6 +85,9 @@ func (all Review) options() *Slide {
 	}
 	s.Terms = plots.JoinSentences(lists.Distinct(terms)...)
 	s.Words = plots.JoinSentences(append(words, lead.Answer.Brief.Target.String())...)
+	if table.Has(answer.ChanceColumn) && !lead.matchesPoorly() {
+		s.Words = plots.JoinSentences(s.Words, "A future month has other jobs, and the chance says how likely it is to meet the target.")
+	}
 	if lead.matchesPoorly() {
 		s.Words = plots.JoinSentences(s.Words, unsureFigures, doNotResize)
 	} else {
@@ -167,6 +173,12 @@ func addColumn(t *figure.Table, heading string, cells []string) {
 	}
 }
 
+// comparesWaits reports whether the answer is on a what-if whose simulated p95 waits tell its whole effect.
+func (r Result) comparesWaits() bool {
+	e := r.Answer.Brief.Effect
+	return r.ruling().Kind == answer.Effect && e != nil && e.IsPlain && e.Jobs == "" && !e.After.IsEstimate && e.Waits != 0 && e.Waits*e.Delays >= 0
+}
+
 // optionsTitle says what the recommended row gives.
 func (r Result) optionsTitle() string {
 	result, review, effect := r.Answer.Result(), r.Answer.Review(), r.Answer.Brief.Effect
@@ -178,6 +190,9 @@ func (r Result) optionsTitle() string {
 	advised, buying, changed := answer.AdvisedRow(result.Rows, result.Ruling), ofKind(answer.PurchaseRow), ofKind(answer.RecommendedRow)
 
 	switch {
+	case r.comparesWaits():
+		const format = "For all jobs together, the p95 wait is %s with the what-if, and %s without it."
+		return fmt.Sprintf(format, tableprint.Rounded(*effect.After.P95WaitSeconds), tableprint.Rounded(*effect.Before.P95WaitSeconds))
 	case result.Ruling.Kind == answer.Effect && effect != nil:
 		const format = "For all jobs together, the work delay is %s with the what-if, and %s without it."
 		return fmt.Sprintf(format, effect.After.DelayText, effect.Before.DelayText)
@@ -195,6 +210,10 @@ func (r Result) optionsTitle() string {
 		return fmt.Sprintf(format, m.title, m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget():
 		return fmt.Sprintf("The default target takes %s, and a looser target may take fewer.", text.Count(advised.Nodes, "node"))
+	case result.Ruling.IsTie:
+		return "The marked options are about equally good."
+	case advised.IsBase && !advised.IsRival && r.onRecentMiss() != "":
+		return fmt.Sprintf("Over the whole period, the %s is %s. %s", m.title, m.text(*advised), r.onRecentMiss())
 	case advised.IsBase && !advised.IsRival:
 		return fmt.Sprintf("No change is recommended. Over the whole period, the %s is %s.", m.title, m.text(*advised))
 	case base == nil || advised.IsBase || m.of(*base) == nil:

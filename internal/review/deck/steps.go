@@ -96,7 +96,7 @@ func (r Result) scheduleSteps() *Slide {
 		first = append(first, "The sizes assume that the new jobs come at other times than today's peaks. If they come at the same peaks, a month can miss the target.")
 	}
 	s.Words = plots.JoinSentences(append(first, r.Answer.QuotaAction(), r.onWhatIf())...)
-	s.Foot = plots.JoinSentences(r.onPrice(), "The schedule ends with "+monthOf(months[len(months)-1])+".", r.subject())
+	s.Foot = plots.JoinSentences("The schedule ends with "+monthOf(months[len(months)-1])+".", r.subject())
 	return s
 }
 
@@ -107,14 +107,6 @@ func monthOf(p answer.DatedPurchase) string {
 		return p.By
 	}
 	return first.Format("January 2006")
-}
-
-// onPrice states the price of a GPU-hour. It is "" unless all GPUs have one price.
-func (r Result) onPrice() string {
-	if r.price() == "" {
-		return ""
-	}
-	return "The costs are for 30 days, at " + r.price() + " for a GPU-hour."
 }
 
 // buyAfter returns what the command's own decision puts before a purchase, even if a cause of waiting takes the headline.

@@ -108,8 +108,17 @@ func (r Result) leadingTerms() []term {
 // termsOfEvidence explains what a reader needs for the chart of the headline.
 func (r Result) termsOfEvidence(c *plots.Chart) string {
 	terms := slices.Concat(r.termsOfChanges(), r.leadingTerms())
-	if slices.Contains(c.SideEffects, ranking.Slowdown) { // the other side effects explain themselves
+	if c.IsCorrected {
+		terms = append(terms, corrected)
+	}
+	if slices.Contains(c.SideEffects, ranking.Idle) && r.briefTable().Has(answer.HeldColumn) {
+		terms = append(terms, gang)
+	}
+	if slices.Contains(c.SideEffects, ranking.Slowdown) {
 		terms = append(terms, slowdown)
+	}
+	if slices.Contains(c.SideEffects, ranking.Requeues) {
+		terms = append(terms, requeues)
 	}
 	return meaningsOf(terms...)
 }

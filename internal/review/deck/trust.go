@@ -32,12 +32,14 @@ const (
 	madeUpJobs  notice.Code = "made-up-jobs"
 	ofHeadline  notice.Code = "of-headline"
 	statedRates notice.Code = "stated-rates"
+	busierMonth notice.Code = "busier-month"
 )
 
-// trust has the tests of the decision, and under them the weightiest caveats. Its title names the worst of all those, which is also
-// marked. It is nil if there are neither.
+// trust names the worst risk in its title, and marks it in its table. If that risk is a test of the decision, the table has all tests, and
+// the weightiest caveats stand under it. Otherwise the table has those caveats, and the tests that change something. It is nil if there
+// are neither tests nor caveats.
 func (r Result) trust() *Slide {
-	holds := r.Answer.Holds()
+	holds := withSchedulerNames(r.Answer.Holds())
 	risks, _ := r.risks()
 	if len(holds.Tests) == 0 && len(risks) == 0 {
 		return nil
@@ -45,15 +47,24 @@ func (r Result) trust() *Slide {
 
 	s := &Slide{Kind: TrustSlide, Foot: r.subject()}
 	caveats := plots.WithMarksOf(nil, r.Answer, lists.Map(risks, notice.Note.ForPage))
-	if len(holds.Tests) == 0 {
+	if len(risks) > 0 && !r.testLeads(risks) {
 		s.Title = riskTitle(risks[0], caveats[0])
+		remedies := lists.Map(risks, settlementOf)
+		for _, t := range holds.Tests {
+			if t.Outcome != metrics.StillHolds && t.Outcome != metrics.RuledOut {
+				caveats, remedies = append(caveats, holds.Sentence(t)), append(remedies, "")
+				s.Terms = meaningOfMetric(holds.Metric)
+			}
+		}
 		s.Table = &figure.Table{Header: []string{"risk"}, Words: 2, IsAiry: true, Bold: []int{0}}
 		s.Table.Rows = lists.Map(caveats, func(caveat string) []string { return []string{caveat} })
-		addColumn(s.Table, "what would settle it", lists.Map(risks, func(n notice.Note) string { return cmp.Or(settlementOf(n), tableprint.None) }))
+		addColumn(s.Table, "what would settle it", remedies)
+		if holding := holds.OnHolding(); holding != "" {
+			s.Table.Notes = []figure.Note{{Label: "Tests", Text: holding}}
+		}
 		return s
 	}
 
-	holds = withSchedulerNames(holds)
 	g := holds.Grid()
 	g.Rows[0][0] = "as it stands"
 	if holds.LacksGrowth {
@@ -63,24 +74,43 @@ func (r Result) trust() *Slide {
 	if slices.ContainsFunc(holds.Tests, func(t answer.Held) bool { return t.Replays == 1 }) {
 		s.Terms = plots.JoinSentences(s.Terms, "Some tests rest on a single run, so their figures can differ slightly from the other slides.")
 	}
-	label := "Also"
-	switch worst := holds.Worst(); {
-	case worst >= 0 && (holds.Tests[worst].Outcome == metrics.Fails || len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline()):
+	s.Title = "No test overturns the answer."
+	if worst := holds.Worst(); worst >= 0 {
 		sentences := answer.SentencesOf(holds.Sentence(holds.Tests[worst]))
 		s.Title, s.Words, s.Table.Bold = sentences[0], plots.JoinSentences(append(sentences[1:], s.Words)...), []int{1 + worst}
 		if holds.Tests[worst].Code == notice.LastWeeks { // its sentence continues the headline
 			s.Title = "The target was met over the whole period, but not in the last four weeks."
 		}
-	case len(risks) > 0:
-		s.Title, label = riskTitle(risks[0], caveats[0]), "Main risk"
-	default:
-		s.Title = "No test overturns the answer."
 	}
+
+	var harms []string
 	for i, n := range risks {
-		s.Table.Notes = append(s.Table.Notes, figure.Note{Label: label, Text: plots.JoinSentences(caveats[i], settlementOf(n))})
-		label = "Also"
+		switch {
+		case isHarm(n):
+			harms = lists.AppendNew(harms, shortHarms[n.Code])
+		case n.Code == notice.PoorMatch || n.Code == notice.NoRecord:
+			s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Accuracy", Text: plots.JoinSentences(caveats[i], settlementOf(n))})
+		default:
+			s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Caveat", Text: plots.JoinSentences(caveats[i], settlementOf(n))})
+		}
+	}
+	if harms != nil {
+		s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Some jobs", Text: plots.JoinSentences(append(harms, "The appendix has the figures.")...)})
 	}
 	return s
+}
+
+// shortHarms stand under a table of tests, in place of the caveats that name the jobs.
+var shortHarms = map[notice.Code]string{
+	notice.GroupsMiss: "Some groups of jobs wait longer than the target, which covers all jobs together.",
+	notice.GroupsLose: "Some groups of jobs get slower with the change.",
+}
+
+// testLeads reports whether a test of the decision weighs more than the first of some risks.
+func (r Result) testLeads(risks notice.List) bool {
+	holds := r.Answer.Holds()
+	worst := holds.Worst()
+	return worst >= 0 && (holds.Tests[worst].Outcome == metrics.Fails || len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline())
 }
 
 // withSchedulerNames says Kueue where the stored tests have the label that the user typed.
@@ -133,7 +163,11 @@ func (r Result) risks() (shown, others notice.List) {
 	if r.schedule() != nil && !r.isOutgrown() {
 		doubts.Add(notice.Doubt(statedRates, "The rate of growth is an assumption, and is not taken from the log. Demand may grow faster or slower."))
 	}
-	for _, sentence := range r.Answer.Summary().Limits {
+	summary := r.Answer.Summary()
+	if summary.OnChance != "" {
+		doubts.Add(notice.Doubt(busierMonth, "%s", summary.OnChance))
+	}
+	for _, sentence := range summary.Limits {
 		doubts.Add(notice.Doubt(ofHeadline, "%s", sentence))
 	}
 
@@ -146,9 +180,9 @@ func (r Result) risks() (shown, others notice.List) {
 	grave := len(doubts.Where(notice.Note.InHeadline))
 	shown = doubts[:min(len(doubts), max(mostDoubts, grave+leastLesserDoubts))]
 
-	holds := r.Answer.Holds()
+	holds, shortensHarms := r.Answer.Holds(), r.testLeads(shown)
 	others = r.Answer.ForSlides().Doubts().Where(func(n notice.Note) bool {
-		return !shown.Contains(n) && holds.Test(n.Code) == nil && (n.Code != notice.NoRecord || !shown.Has(n.Code))
+		return (!shown.Contains(n) || shortensHarms && isHarm(n)) && holds.Test(n.Code) == nil && (n.Code != notice.NoRecord || !shown.Has(n.Code))
 	})
 	return shown, others
 }
@@ -178,6 +212,10 @@ func (r Result) doubts() notice.List {
 	})
 	if r.ruling().Kind == answer.CannotTell { // these are about a size, which the answer does not name
 		doubts = doubts.Without(notice.GroupsMiss, notice.FitsLoggedJobs)
+	}
+
+	if a.Review().Networks != nil { // one job in one of many setups does not bear on the choice of a network
+		doubts = doubts.Without(notice.LongHold)
 	}
 
 	// A screen has these in its headline, and in the line on what the log suggests.
@@ -307,6 +345,7 @@ func matchTitle(check *metrics.LogCheck) string {
 // settlements says what would settle the usual doubts, for a reader who has no command line.
 var settlements = map[notice.Code]string{
 	statedRates:                     "Plan again each month, with the newest log.",
+	busierMonth:                     "Check the waits each month, and plan again if they rise.",
 	notice.PoorMatch:                "Look for limits, dependencies or outages that the simulation lacks.",
 	notice.GuessedModels:            "Measure the traffic of your jobs before you buy a network.",
 	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",

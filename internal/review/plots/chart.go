@@ -37,6 +37,7 @@ type Chart struct {
 
 	// These serve a chart that shows the headline.
 	SideEffects   []*ranking.Figure // that have a panel
+	IsCorrected   bool              // its waits start from the recorded ones
 	addedCost     string            // of its purchase, for 30 days; "" without one
 	namesNoSize   bool              // although the chart has several
 	holdsIfPacked bool              // it advises neither nodes nor packing, so the doubt whether pods are packed cannot reverse it

@@ -281,7 +281,7 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 		s.figure = "corrected " + s.figure
 	}
 	c := NewChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
-	c.RangeName = rangeName
+	c.RangeName, c.IsCorrected = rangeName, isCorrected
 	c.setBasis(s.basis())
 	c.remark(remarks...)
 	return c

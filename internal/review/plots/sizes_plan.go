@@ -79,7 +79,7 @@ func packsPods(change advise.Advice) bool {
 func (s *sizePanel) markSizeWithoutChanges(p *plan.Plan, nodes int) {
 	s.curves[0].label(float64(nodes))
 	if p.MakesChanges() && nodes > max(p.Nodes.Today, p.After.Nodes) {
-		s.markNodes("without a change", nodes)
+		s.markNodes("without "+p.ChangeName(), nodes)
 	}
 }
 
@@ -100,7 +100,11 @@ func planPanel(p *plan.Plan, pointOf func(*plan.Point) sizePoint) *sizePanel {
 		add(scheduler, decidedStyle, p.AsIs)
 		return s
 	}
-	add(scheduler+" as it is", todayStyle, p.AsIs)
+	unchanged := "today's settings"
+	if p.WhatIf != nil { // which may have other settings
+		unchanged = scheduler + " as it is"
+	}
+	add(unchanged, todayStyle, p.AsIs)
 	if p.WithChanges != nil && (p.MakesChanges() || p.HasPatches()) {
 		add(changedName(p), decidedStyle, p.WithChanges)
 	}
