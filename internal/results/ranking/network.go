@@ -57,7 +57,7 @@ func uplinksClause(oversubscription float64, isHashed, isGuessed bool) answer.Se
 	clause := answer.Sentence{Text: fmt.Sprintf(format, shareOfBandwidth(oversubscription), ratioText(oversubscription))}
 	if isGuessed {
 		clause.Code = answer.StatesNetwork
-		clause.Hint = ". If you have InfiniBand, state its ratio, as in --set uplinks=4:1. If you have Ethernet, add --set fabric.flows=16 to that"
+		clause.Hint = ". To state InfiniBand with its ratio, give --set uplinks=4:1. To state Ethernet, give --set uplinks=4:1 --set fabric.flows=16"
 	}
 	return clause
 }

@@ -123,7 +123,7 @@ func (s *Subject) packedPods() *Test {
 	if !s.Sides[0].Scenario.Parsed().Facts.Inferred().MayPack || s.Sides[0].packs() {
 		return nil
 	}
-	return &Test{Code: notice.MayPack, Clause: "if pods are packed today", Sets: Setting("packing", "true"),
+	return &Test{Code: notice.MayPack, Clause: "if your scheduler already packs pods onto few nodes", Sets: Setting("packing", "true"),
 		Remedy: "If your scheduler already packs pods onto the fullest nodes, run again with --packing."}
 }
 
