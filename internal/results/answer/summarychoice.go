@@ -161,7 +161,7 @@ func (s *summing) ofNetworks() Summary {
 	return sum
 }
 
-// networkRisks leaves out the reservations of the headline, which limit the choice of a scheduler.
+// networkRisks leaves out the reservations and the doubts that only limit the choice of a scheduler.
 func (s *summing) networkRisks() (risks []string) {
 	n := s.review.Networks
 	if n.GuessesTraffic {
@@ -169,7 +169,8 @@ func (s *summing) networkRisks() (risks []string) {
 	}
 	risks = append(risks, lists.Map(s.holds.InHeadline(), s.onTest)...)
 	for _, doubt := range s.Doubts().OfWeight(notice.MayReverse).Without(notice.GuessedModels, notice.MayPack, notice.LongHold, notice.NoRecord) {
-		if s.holds.Test(doubt.Code) == nil {
+		isOfScheduler := doubt.Code == notice.GroupsLose || len(doubt.Policies) > 0
+		if !isOfScheduler && s.holds.Test(doubt.Code) == nil {
 			risks = append(risks, SentencesOf(doubt.ForPage())[0])
 		}
 	}
