@@ -55,9 +55,11 @@ func (a *Answer) conclude() {
 	a.noteOwnCode()
 	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, a.Record != nil)
 	a.Setups = lists.Map(a.steps, (*trial).inTable)
-	tested := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
-	tested.SettleFindings()
-	a.Findings = tested.Findings
+	if a.Holds != nil {
+		tested := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
+		tested.SettleFindings()
+		a.Findings = tested.Findings
+	}
 
 	switch a.Verdict {
 	case TooShort:

@@ -19,7 +19,7 @@ func (s *search) judgeAll() {
 		// A log ends, so even a cluster that is too small works off its queue. Where no value changes the load,
 		// rejecting overload would reject them all. Users who wait for their results overload no cluster.
 		p.Overloaded = s.q.loadVaries && !s.q.AllowOverload && p.isOverloaded() && p.Seeds[0].steady.sustained
-		if p.isTooCloseToCall() && p.Nodes() == s.q.todaysNodes { // such a load alone justifies no purchase
+		if p.isTooCloseToCall() && p.countsNodes() && p.Nodes() == s.q.todaysNodes { // such a load alone justifies no purchase
 			p.Overloaded = false
 		}
 		p.judge()
