@@ -148,7 +148,7 @@ func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
 		}
 
 		const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
-  workload: {trace: log.csv, start: warm}}`
+  workload: {trace: log.csv, start: warm}, facts: [{code: guessed, field: seed, value: "1"}]}` // with facts, gangplan has written it
 		brief := briefOfSteps(t, site, "nodes=2,3")
 		if !strings.Contains(brief, want) || strings.Contains(brief, "started empty") != (want != "") {
 			t.Errorf("after a job of %d hours:\n%s", hours, brief)
