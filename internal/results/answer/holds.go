@@ -78,6 +78,11 @@ func (h Holds) InHeadline() []Held {
 	return grave[:min(len(grave), mostInHeadline)]
 }
 
+// Told returns the tests that an answer names in a sentence of their own.
+func (h Holds) Told() []Held {
+	return lists.Filter(h.Tests, func(t Held) bool { return h.weightOf(t) > notice.Background })
+}
+
 // isUntold reports whether only the table has a test. The fewest nodes nearly always fail with more demand, which the safer size answers.
 func (h Holds) isUntold(t Held) bool {
 	isOfPurchase := t.Code == notice.MoreDemand && h.Decision == metrics.NodesBought && t.Instead == ""

@@ -203,7 +203,7 @@ func (s *summing) chart() BarChart {
 	c := BarChart{Heading: headingOf(s.metric) + s.targetMark(), Metric: s.metric, Basis: Simulated}
 	for _, row := range s.review.Options {
 		value := s.figureOf(&row)
-		if value == nil {
+		if value == nil || s.isIdleOffer(row) {
 			continue
 		}
 		bar := Bar{Label: row.Name, Role: OptionBar, Value: *value, Text: s.boundOf(&row) + s.unit.words(*value)}
@@ -300,4 +300,10 @@ func (s *summing) recordedBars() (bars []Bar) {
 		add("The last week", weeks.last)
 	}
 	return bars
+}
+
+// isIdleOffer reports whether a row is a safer size without a price, beside a decision that buys nothing. Its short wait alone would
+// invite a purchase that the reader cannot weigh.
+func (s *summing) isIdleOffer(row Row) bool {
+	return row.Kind == HeadroomRow && !row.Advised && row.AddedCost == nil && s.ruling.Kind == MakeChanges
 }

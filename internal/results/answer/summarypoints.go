@@ -38,8 +38,11 @@ func (s *summing) action() string {
 	return text.List(lists.Map(s.ruling.Changes, func(change string) string { return everydayChanges[change].action }))
 }
 
-// onChanges says what the changes of the ruling do, the last one first.
+// onChanges says what the changes of the ruling do, the last one first. A point has room for only one such sentence beside the cause.
 func (s *summing) onChanges() (sentences []string) {
+	if slices.Contains(s.ruling.Changes, "packing") && slices.Contains(s.ruling.Changes, "borrowing") {
+		return []string{"Borrowing lets a team use idle quota, and packing keeps whole nodes free for large jobs."}
+	}
 	for _, change := range slices.Backward(s.ruling.Changes) {
 		sentences = append(sentences, everydayChanges[change].effect)
 	}

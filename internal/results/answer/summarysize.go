@@ -248,6 +248,8 @@ func (s *summing) ofSchedule() Summary {
 	switch {
 	case len(orders) == 1:
 		purchase = "buy " + schedule.inWords(orders)
+	case len(orders) > 1 && orders[0].by == months[0].By: // that month begins as the log ends
+		purchase = fmt.Sprintf("buy %s in steps, the first %d as soon as you can", text.Count(total, "node"), orders[0].nodes)
 	case len(orders) > 1:
 		purchase = fmt.Sprintf("buy %s in steps, the first %d by %s", text.Count(total, "node"), orders[0].nodes, schedule.dayOf(orders[0].by))
 	}
@@ -293,7 +295,9 @@ func (s *summing) ofSchedule() Summary {
 	}
 	sum.add(RiskPoint, s.risks(onSafer...)...)
 	first := s.preparations()
-	if len(orders) > 1 {
+	if len(orders) > 1 && orders[0].by == months[0].By {
+		first = append(first, "Order at once, because each month may miss the target until its nodes run. You need "+schedule.inWords(orders)+".")
+	} else if len(orders) > 1 {
 		first = append(first, "Allow for the time of delivery, since you need "+schedule.inWords(orders)+".")
 	}
 	sum.add(FirstPoint, first...)

@@ -50,11 +50,9 @@ func (r Result) trust() *Slide {
 	if len(risks) > 0 && !r.testLeads(risks) {
 		s.Title = riskTitle(risks[0], caveats[0])
 		remedies := lists.Map(risks, settlementOf)
-		for _, t := range holds.Tests {
-			if t.Outcome != metrics.StillHolds && t.Outcome != metrics.RuledOut {
-				caveats, remedies = append(caveats, holds.Sentence(t)), append(remedies, "")
-				s.Terms = meaningOfMetric(holds.Metric)
-			}
+		for _, t := range holds.Told() {
+			caveats, remedies = append(caveats, holds.Sentence(t)), append(remedies, settlements[t.Code])
+			s.Terms = meaningOfMetric(holds.Metric)
 		}
 		s.Table = &figure.Table{Header: []string{"risk"}, Words: 2, IsAiry: true, Bold: []int{0}}
 		s.Table.Rows = lists.Map(caveats, func(caveat string) []string { return []string{caveat} })
@@ -146,6 +144,7 @@ var riskTitles = map[notice.Code]string{
 	notice.LogExceedsCluster: "The log does not fit this cluster, so the simulation confirms nothing.",
 	notice.ChangeInPlace:     "Some settings were inferred from the log, and the answer may change if they are wrong.",
 	statedRates:              "If demand grows faster than assumed, the schedule buys too few nodes.",
+	busierMonth:              "A busier month may miss the target.",
 	notice.GuessedModels:     "The jobs' network traffic is a guess, so the network may matter more or less than shown.",
 	notice.MayPack:           "If the scheduler already packs its jobs, today's figures are too high.",
 }
@@ -346,6 +345,12 @@ func matchTitle(check *metrics.LogCheck) string {
 var settlements = map[notice.Code]string{
 	statedRates:                     "Plan again each month, with the newest log.",
 	busierMonth:                     "Check the waits each month, and plan again if they rise.",
+	ofHeadline:                      "Decide whether to plan for this too.",
+	notice.NoTimeLimits:             "Export a log with the jobs' time limits.",
+	notice.GuessedPods:              "Look up how the teams divide their large jobs.",
+	notice.LostFromStart:            "Ask the teams whether their jobs write checkpoints.",
+	notice.MoreDemand:               "Watch the waits as demand grows.",
+	notice.LastWeeks:                "Plan again on those weeks alone.",
 	notice.PoorMatch:                "Look for limits, dependencies or outages that the simulation lacks.",
 	notice.GuessedModels:            "Measure the traffic of your jobs before you buy a network.",
 	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",
