@@ -95,7 +95,8 @@ func (p *Point) under(ctx context.Context, t holds.Test) (*Point, error) {
 	tested, _, err := WithPresentTargets(p.origin.q.Targets, func(present []Target) (*Point, error) {
 		s := p.origin.over(nil, nil)
 		s.ctx, s.q.Targets, s.q.endsEarly = ctx, present, false
-		if t.Since > 0 { // another seed could draw the jobs again
+		s.replays = &replayState{logged: s.replays.logged} // the caller decides on the later replays
+		if t.Since > 0 {                                   // another seed could draw the jobs again
 			s.q.Seeds, s.need = nil, 1
 		}
 		return s.variant(p.Nodes(), func() (*scenario.Scenario, error) {
@@ -121,14 +122,15 @@ func (d *testedSize) Under(ctx context.Context, t holds.Test) (*metrics.Held, er
 		return held, nil
 	}
 
-	// 1. Repeat the decided cluster. One replay is enough if its wait is under half of the target. The fewest nodes are known to miss with more demand.
+	// 1. Repeat the decided cluster. One replay is enough if its wait is under half of the target, or no longer than it was. The fewest
+	// nodes are known to miss with more demand.
 	subject := &d.subject
 	p, err := d.f.Choice.point.under(ctx, t)
 	if p == nil || err != nil {
 		return nil, err
 	}
 	buys := subject.Decision == metrics.NodesBought
-	hasRoom := p.suffices() && file.Or(p.expected(subject.Metric), math.Inf(1)) < subject.BoundSeconds/2
+	hasRoom := p.suffices() && file.Or(p.expected(subject.Metric), math.Inf(1)) <= max(subject.BoundSeconds/2, file.Or(subject.Seconds, 0))
 	if !hasRoom && (!buys || t.Code != notice.MoreDemand) {
 		if err := d.confirm(ctx, p); err != nil {
 			return nil, err
@@ -246,26 +248,36 @@ func (d *testedSize) tryFewerNodes(ctx context.Context, t holds.Test, held *metr
 	if found == nil {
 		return err
 	}
-	anyway, err := d.passing(ctx, holds.Test{}, fewer) // waits do not fall steadily with the nodes
+	anyway, err := d.leastUnder(ctx, holds.Test{}, fewer, []int{fewer}) // waits do not fall steadily with the nodes
 	if anyway == nil {
 		held.Outcome, held.Nodes = metrics.Needless, found
 	}
 	return err
 }
 
-// leastUnder returns the fewest nodes from some on that suffice under a test, or nil. The search tries some sizes first.
+// leastUnder returns the fewest nodes from some on that suffice under a test, or nil. The search tries some ascending sizes first, and
+// ends with the last of them. Only the size that it finds gets the later replays, and a miss there continues the search above it.
 func (d *testedSize) leastUnder(ctx context.Context, t holds.Test, least int, probes []int) (*int, error) {
-	p, err := decide.LeastOf(least, probes, func(nodes int) (*Point, error) { return d.passing(ctx, t, nodes) })
-	if p == nil || err != nil {
-		return nil, err
+	for {
+		p, err := decide.LeastOf(least, probes, func(nodes int) (*Point, error) { return d.passing(ctx, t, nodes) })
+		if p != nil && err == nil {
+			err = d.confirm(ctx, p)
+		}
+		if p == nil || err != nil {
+			return nil, err
+		}
+		if p.suffices() {
+			return new(p.Nodes()), nil
+		}
+		least = p.Nodes() + 1
+		probes = decide.Doubling(least, probes[len(probes)-1])
 	}
-	return new(p.Nodes()), nil
 }
 
-// passing returns the point of some nodes under a test, or nil unless that suffices.
+// passing returns the point of some nodes under a test, or nil unless its first replay suffices.
 func (d *testedSize) passing(ctx context.Context, t holds.Test, nodes int) (*Point, error) {
 	s := d.f.search.over(nil, nil)
-	s.ctx = ctx
+	s.ctx, s.replays = ctx, &replayState{logged: s.replays.logged} // leastUnder decides on the later replays
 	premise := Premise{choice: d.f.Choice}
 	if t.Sets != nil {
 		premise.Sets = t.Sets(s.q.evaluator.Base)
@@ -277,14 +289,7 @@ func (d *testedSize) passing(ctx context.Context, t holds.Test, nodes int) (*Poi
 		}
 	}
 
-	p, err := s.probe(nodes, premise)
-	if p != nil && err == nil {
-		err = d.confirm(ctx, p)
-	}
-	if p == nil || err != nil || !p.suffices() {
-		return nil, err
-	}
-	return p, nil
+	return s.probe(nodes, premise)
 }
 
 // weighMix completes the test of a cluster with rented pools. Those answer most changes with a higher bill, and not with longer waits, so
