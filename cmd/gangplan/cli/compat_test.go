@@ -176,10 +176,11 @@ var notRead = regexp.MustCompile(strings.Join([]string{
 	`^\.demand_shift`,
 	`^\.(quotas|error_without_quotas)`, // a backtest's findings have them
 	`\.step\.(gains_at_one_size|includes|setting|action|probes\[\]\.enough)$`,
+	`^\.other_assumptions|\.step\.(other_start|tried_other_start|with_exact_limits)(\.|$)`, // package upgrade moves them into holds, and tests that
 	`^\.(finding|answer)\.`, // those of a sweep and a size are derived from their runs
 
 	// The figures of the first replay stand for their means only in a file that lacks those.
-	`(\.after|\.curve\[\d*\]|\.what_if\.today|\.other_assumptions\[\d*\])\.(seconds|simulated_seconds|range)(\.|$)`,
+	`(\.after|\.curve\[\d*\]|\.what_if\.today)\.(seconds|simulated_seconds|range)(\.|$)`,
 	`^\.(after_range|(options|sizes|beside_offers)\[\d*\]\.(target_wait|simulated_seconds)|(purchase|first_stage)\.(target_wait|simulated_seconds))`,
 	`(point|curve\[\d*\])\.(means\.)?corrected`,
 	`(estimates\[\d*\]|estimate)\.times`,
@@ -221,12 +222,20 @@ var (
 	inDays = regexp.MustCompile(`(\d)\.0d\b|over ([\d.]+) days`)
 	// notShown matches an option's share of the nodes, which is now their number, and the size for a shifted demand. It also matches
 	// a target of 2.0h, which now reads 2h, and the cost of a row that buys nothing, which is now blank. A page names
-	// Kueue's timeout only if the plan simulates Kueue.
-	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>|30m \(waitForPodsReady\)`)
+	// Kueue's timeout and the operator of Kubernetes only if the plan simulates them.
+	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>|30m \(waitForPodsReady\)|1h \(notice\.after\)`)
+	// onlyInTiles matches what only the tiles of a page had, whose place the first slide has taken. Those are the rest of the waiting
+	// that a sentence divides, a purchase of nothing, the cost of today's nodes without their rent, and the target beside an unknown wait.
+	// The slide writes a wait of 2.0h as 120 minutes if the other one is short.
+	onlyInTiles = regexp.MustCompile(`\d+%(<[^>]*>)+of all recorded waiting|nodes to buy now(<[^>]*>)+0|alone cost [\d,]+|` +
+		`unknown(<[^>]*>)+on 1 node; the target is 30m|p95 wait today(<[^>]*>)+2\.0h`)
+	// inHours matches a wait or a target that the first slide writes in words.
+	inHours = regexp.MustCompile(`([\d.]+) hours?\b`)
 )
 
 func figuresOfPage(page string) []string {
 	words := html.UnescapeString(pageMarkup.ReplaceAllString(page, " "))
+	words = strings.ReplaceAll(inHours.ReplaceAllString(words, "${1}h"), "the target is 60m", "the target is 1h")
 	return pageFigure.FindAllString(inDays.ReplaceAllString(words, "${1}${2}d"), -1)
 }
 
@@ -234,7 +243,7 @@ func figuresOfPage(page string) []string {
 func expectFiguresOfPage(t *testing.T, path string) {
 	shown := figuresOfPage(reportedPage(t, filepath.Dir(path)))
 	shown = append(shown, figuresOfSteps(t, filepath.Dir(path))...)
-	for _, stored := range figuresOfPage(notShown.ReplaceAllString(contentOf(t, path), "")) {
+	for _, stored := range figuresOfPage(onlyInTiles.ReplaceAllString(notShown.ReplaceAllString(contentOf(t, path), ""), "")) {
 		if !slices.Contains(shown, stored) {
 			t.Errorf("the page has lost the figure %s", stored)
 		}

@@ -61,7 +61,7 @@ rented: [{name: cloud, max: 2, gpus: 8, nodeHour: 30}]
 workload: {trace: jobs.csv}
 `
 	write(t, "site.yaml", site)
-	for column, want := range map[string]string{"recorded_wait_minutes": "as recorded on rented nodes", "priority": "as simulated on rented nodes"} {
+	for column, want := range map[string]string{"recorded_wait_minutes": "5.0m in your log", "priority": "The log has no waits"} {
 		log := "id,submit_minutes,duration_minutes,gpus," + column + "\n"
 		for i := range 200 {
 			log += fmt.Sprintf("%d,%d,60,8,5\n", i, 240*i)
@@ -71,8 +71,8 @@ workload: {trace: jobs.csv}
 		if p.Mix == nil || p.Mix.Cheapest.Owned != 0 || !strings.Contains(p.Subject(), "on rented nodes") {
 			t.Errorf("%s: %s %s", column, p.Subject(), p.Decision)
 		}
-		if page, _ := os.ReadFile(column + "/plan.html"); !strings.Contains(string(page), want) {
-			t.Errorf("%s: the page lacks today's wait %s", column, want)
+		if page, _ := os.ReadFile(column + "/plan.html"); !strings.Contains(string(page), "5.0 minutes") || !strings.Contains(string(page), want) {
+			t.Errorf("%s: the page lacks today's wait or %q", column, want)
 		}
 	}
 }

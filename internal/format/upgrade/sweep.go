@@ -8,7 +8,7 @@ import (
 
 // Sweep upgrades a sweep.json. It needs none of the cells, so a reader may take them one by one through Cell.
 func Sweep(data []byte) ([]byte, error) {
-	return result(data, alpha, func(root *object) {
+	return withHolds(result(data, alpha, func(root *object) {
 		figures(root)
 		walk(root.get("estimates"), onlyReplay)
 		if root.has("targets") {
@@ -21,7 +21,7 @@ func Sweep(data []byte) ([]byte, error) {
 			warnings := slices.Concat(root.children("warnings"), grownQuota(axis, root), ignoredNone(axis))
 			root.set("warnings", listOf(warnings...))
 		}
-	})
+	}))
 }
 
 // adviceForAssumed moves the recommendation for an assumed scheduler beside that of the headline, whose key it had.
