@@ -104,7 +104,7 @@ var valuesOfFlags = map[string]string{
 var (
 	// A line of a brief goes on in those that are indented, and a headline in all of its lines.
 	continuation = regexp.MustCompile(`( \\)?\n +|\b\n> `)
-	namedFlag    = regexp.MustCompile(`(--[a-z][a-z-]*)( [a-z.]+=[\w.]+\b| \d+x\d+\b| none\b| kueue\b)?`)
+	namedFlag    = regexp.MustCompile(`(--[a-z][a-z-]*)( [a-z.]+=[\w.]+\b| '[a-z.\[\]]+=\w+'| \d+x\d+\b| none\b| kueue\b)?`)
 	// ofOtherCommand matches a line that says which other command has its flag.
 	ofOtherCommand = regexp.MustCompile(`cluster (dump|import)|dump again|trace fetch`)
 )
@@ -122,7 +122,7 @@ func namedCommands(t *testing.T, line, output string) (commands []string) {
 			for _, match := range namedFlag.FindAllStringSubmatch(said, -1) {
 				value, isKnown := valuesOfFlags[match[1]]
 				if match[2] != "" {
-					value = match[2]
+					value = strings.ReplaceAll(match[2], "'", "")
 				} else if !isKnown {
 					t.Errorf("gangplan %s names %s, for which valuesOfFlags has no value: %s", line, match[1], said)
 					continue
