@@ -133,7 +133,7 @@ async function checkBriefGrid(page, texts) {
 export async function checkGrid(page, sweep, browser) {
   const [policy, nodes, start] = sweep.axes.map(axis => axis.name);
   const grid = await page.locator('.panels').boundingBox();
-  assert.ok(grid.y < 450, `the grid begins at ${grid.y}`);
+  assert.ok(grid.y < 700, `the grid begins at ${grid.y}`); // under the decision, and still on the first screen
   assert.equal(await page.locator('.opening .answer figure').count(), 0, 'a chart repeats the grid');
   assert.ok(!await page.isVisible('.brief-grid'));
   const opening = await page.locator('[data-cell]').allTextContents();

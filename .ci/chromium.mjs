@@ -35,7 +35,7 @@ async function checkNumbers(page, {runs, tenants, answer}) {
   const headline = await page.locator('h1:not(.decision), .outcome').allTextContents();
   assert.equal(headline[0], answer.headline[0]);
   headline.forEach(sentence => assert.ok(answer.headline.includes(sentence), sentence));
-  const [headings, ...rows] = await rowsOf(page.locator('.opening table'));
+  const [headings, ...rows] = await rowsOf(page.locator('.opening table').first());
   const rowOf = name => rows.find(([label]) => label.replace(/ \(.*\)| ?[^\w)]+$/g, '') === name);
   answer.rows.forEach(({name, means}) => shows(rowOf(name)[headings.indexOf('job delay')], means.mean_job_delay_seconds));
   assert.equal(await page.locator('tr.advised').count(), answer.rows.filter(row => row.advised).length);
@@ -249,7 +249,7 @@ async function checkComparedTimeline(page, name) {
   const unmarked = label => label.match(/^[\w+ -]*/)[0].trim(); // a panel spells out the marks of its row
   const headings = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
   const panels = headings.map(unmarked);
-  const rows = (await rowsOf(page.locator('.opening table'))).map(row => unmarked(row[0]));
+  const rows = (await rowsOf(page.locator('.opening table').first())).map(row => unmarked(row[0]));
   assert.deepEqual(panels, [...new Set(rows)].filter(row => panels.includes(row)));
 
   const whole = await saveTimeline(page, `${pictures ?? dir}/${name}-timeline.png`);
@@ -388,8 +388,8 @@ const checks = {
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
-    const {decision, today, cost} = json('plan'), figures = await page.locator('.bars dd').allTextContents();
-    assert.equal((await page.locator('h1:not(.decision), .outcome').allTextContents()).join(' '), decision);
+    const {answer, today, cost} = json('plan'), figures = await page.locator('.bars dd').allTextContents();
+    assert.equal((await page.locator('h1:not(.decision), .outcome').allTextContents()).join(' '), answer.headline.join(' '));
     shows(figures[0].replace(/ ([mhd])\w+/, '$1'), today.recorded_seconds);
     if (cost.of_30_days > 0) assert.ok((await page.innerText('.points')).includes(`${cost.of_30_days.toLocaleString('en-US')} USD`));
     assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
