@@ -1,8 +1,8 @@
 package deck
 
 import (
-	"math"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 

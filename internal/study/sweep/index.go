@@ -75,7 +75,7 @@ type Sweep struct {
 
 	onlyFlagNamesMetrics bool    // see Show
 	reviewed             *Review // see FinalReview
-	namesSchedulers bool
+	namesSchedulers      bool
 }
 
 // Today describes the scenario as it is, without the values of the axes.
