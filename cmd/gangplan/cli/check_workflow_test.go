@@ -154,7 +154,7 @@ func TestCIWorkflow(t *testing.T) {
 		{after: harmful, move: "mv deploy/queues.yaml chart.yaml", input: "render", value: failsHalfway, want: "were not found"},
 		{after: harmful, input: "render", value: "test -f event.json; cat deploy/queues.yaml", want: "not in a clean checkout"},
 
-		{hasCorpus: true, after: harmful, want: "2 of 2 logs are worse"},
+		{hasCorpus: true, after: harmful, want: "jobs fare worse in 2 of 2 logs"},
 		{hasCorpus: true, after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
 		{hasCorpus: true, after: inOneCohort(before), input: "render", value: "cat deploy/queues.yaml", want: "geomean of 2", passes: true},
 		{hasCorpus: true, after: before, move: "cp deploy/queues.yaml first.yaml", input: "manifests", value: "first.yaml", want: "no manifests before", passes: true},
