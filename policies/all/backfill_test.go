@@ -126,7 +126,8 @@ func TestBackfillPlansWithRequestedTimes(t *testing.T) {
 	run(t, cfg, "backfill", nil).wantStarts(t, 0, 100, 110)
 	run(t, cfg, "backfill", params{"defaultTime": "1m"}).wantStarts(t, 0, 100, 2)
 	d, _ := policies.Lookup("backfill")
-	want := []string{"b: gangplan assumes a requested time limit of 1d (defaultTime) for 1 job, because your input gives none"}
+	want := []string{"under b, gangplan assumes a requested time limit of 1d (defaultTime) for 1 job, because your input gives none. " +
+		"To try exact limits, give --set 'policies[b].estimates=actual'"}
 	if got := d.TypedNotes("b", nil, cfg).Strings(); !slices.Equal(got, want) {
 		t.Errorf("notes %q", got)
 	}
