@@ -40,12 +40,15 @@ func holdsOfStep(setup *object) {
 	if start != nil {
 		test := objectOf("code", "other-start", "clause", "if the cluster started empty", "outcome", "shifts", "metric", workDelay,
 			"seconds", start.get("work_delay_seconds"), "overloaded", start.isTrue("overloaded"))
+		test.fill("job_delay_seconds", start.get("job_delay_seconds"))
 		if start.isTrue("warm") {
 			test.set("clause", "if the cluster was busy when the log began")
 		}
 		if changed := start.child("changed"); changed != nil && hasChanges {
 			test.set("other_side_seconds", test.get("seconds"))
 			test.set("seconds", changed.get("work_delay_seconds"))
+			test.set("other_side_job_delay_seconds", start.get("job_delay_seconds"))
+			test.set("job_delay_seconds", changed.get("job_delay_seconds"))
 		} else if hasChanges { // the changes have not run with that start
 			holds = objectOf("decision", "no-change", "metric", workDelay, "seconds", holds.get("other_side_seconds"))
 			hasChanges = false

@@ -89,3 +89,11 @@ func TestAnAnswerThatAFindingStopsHasNoTests(t *testing.T) {
 		t.Errorf("findings = %v, JSON = %s (%v), want no test", a.Findings, stored, err)
 	}
 }
+
+func TestTheTableHasTheJobDelaysOfAStoredTest(t *testing.T) {
+	stored := Held{Metric: metrics.WorkDelay, Seconds: new(60.0), OtherSeconds: new(120.0), JobDelaySeconds: new(30.0), OtherJobDelaySeconds: new(40.0)}
+	h := Holds{Holds: metrics.Holds{Decision: metrics.ChangesChosen, Metric: metrics.WorkDelay, OtherSeconds: new(90.0), Tests: []Held{stored}}}
+	if got, want := h.Grid().Rows[1][1:3], []string{"2.0m (job delay 40s)", "1.0m (job delay 30s)"}; !slices.Equal(got, want) {
+		t.Errorf("the cells are %q, want %q", got, want)
+	}
+}

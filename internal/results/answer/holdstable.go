@@ -50,10 +50,10 @@ func (h Holds) Grid() tableprint.Grid {
 	}
 	decided, other := h.names()
 	if h.OtherSeconds != nil && !h.Decision.IsOfSize() {
-		add(title+",\n"+other, func(t Held) string { return h.cell(t, t.OtherSeconds) })
+		add(title+",\n"+other, func(t Held) string { return h.cell(t, t.OtherSeconds, t.OtherJobDelaySeconds) })
 		title += ",\n" + decided
 	}
-	add(title, func(t Held) string { return h.cell(t, t.Seconds) })
+	add(title, func(t Held) string { return h.cell(t, t.Seconds, t.JobDelaySeconds) })
 	if !h.Decision.IsOfSize() {
 		add("result", func(t Held) string { return verdictsOfOthers[t.Outcome] })
 		return g
@@ -79,11 +79,13 @@ func (h Holds) Grid() tableprint.Grid {
 	return g
 }
 
-// cell writes a figure of a test, and names its metric unless the heading has that.
-func (h Holds) cell(t Held, seconds *float64) string {
+// cell writes a figure of a test, and names its metric unless the heading has that. jobDelay may be nil.
+func (h Holds) cell(t Held, seconds, jobDelay *float64) string {
 	switch {
 	case seconds == nil:
 		return tableprint.None
+	case jobDelay != nil:
+		return fmt.Sprintf("%s (job delay %s)", tableprint.Rounded(*seconds), tableprint.Rounded(*jobDelay))
 	case t.Metric != h.Metric:
 		return fmt.Sprintf("%s (%s)", tableprint.Rounded(*seconds), metrics.Title(t.Metric))
 	}

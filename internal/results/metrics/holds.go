@@ -57,6 +57,10 @@ type Held struct {
 	Seconds      *float64 `json:"seconds"`
 	OtherSeconds *float64 `json:"other_side_seconds"`
 
+	// A test that release 0.18 or an earlier one has stored also has the job delay of each side.
+	JobDelaySeconds      *float64 `json:"job_delay_seconds,omitempty"`
+	OtherJobDelaySeconds *float64 `json:"other_side_job_delay_seconds,omitempty"`
+
 	Nodes   *int `json:"nodes"`   // the size that the targets then take, if one was searched for and found
 	Replays int  `json:"replays"` // 0 for recorded waits
 
