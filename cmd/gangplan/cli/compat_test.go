@@ -225,9 +225,9 @@ var (
 	// Kueue's timeout and the operator of Kubernetes only if the plan simulates them.
 	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32|(at most|target is) 2\.0h|<td>0 USD</td>|30m \(waitForPodsReady\)|1h \(notice\.after\)`)
 	// onlyInTiles matches what only the tiles of a page had, whose place the first slide has taken. Those are the rest of the waiting
-	// that a sentence divides, a purchase of nothing, the cost of today's nodes without their rent, and the target beside an unknown wait.
+	// that a sentence divides, a purchase of nothing, and the target beside an unknown wait.
 	// The slide writes a wait of 2.0h as 120 minutes if the other one is short.
-	onlyInTiles = regexp.MustCompile(`\d+%(<[^>]*>)+of all recorded waiting|nodes to buy now(<[^>]*>)+0|alone cost [\d,]+|` +
+	onlyInTiles = regexp.MustCompile(`\d+%(<[^>]*>)+of all recorded waiting|nodes to buy now(<[^>]*>)+0|` +
 		`unknown(<[^>]*>)+on 1 node; the target is 30m|p95 wait today(<[^>]*>)+2\.0h`)
 	// inHours matches a wait or a target that the first slide writes in words.
 	inHours = regexp.MustCompile(`([\d.]+) hours?\b`)
