@@ -87,7 +87,7 @@ func guessesOf(s *scenario.Scenario) *metrics.Guesses {
 		WholeNodePods:  splitsByNode && hasPodOfSeveralGPUs(s.Config),
 		NVLinkHosts:    scenario.GuessedDomainHosts(s.Parsed()),
 		LanguageModels: w.GuessesModels() && w.Models.Mix == "llm",
-		WarmStart:      s.Assumptions.Has(workload.WarmStartFromCycles) && hasCarriedJob(s.Config),
+		WarmStart:      s.Assumptions.Has(notice.WarmStartFromCycles) && hasCarriedJob(s.Config),
 	}
 
 	computedOn := gpusOfTrainingModels(s.Config)

@@ -418,3 +418,21 @@ func TestACaveatThatWeighsMostIsTheMarkedRowAndHidesNoTest(t *testing.T) {
 		t.Errorf("%q stands over %+v, want its own row, the test that shifts the wait, and a note on the other", s.Title, s.Table)
 	}
 }
+
+func TestTheLookBackSaysWhyItsFiguresDifferFromOthers(t *testing.T) {
+	for _, differs := range []bool{false, true} {
+		r := resultWithRows("plan", 2)
+		r.LookBack = madeUpLookBack(3, 2)
+		r.LookBack.Months[0].ShareOfQuota = new(0.5)
+		if differs {
+			r.LookBack.Months[0].LaterGPUHours = r.LookBack.Months[0].GPUHours / 10
+			r.Answer.Assumptions.Add(notice.Assumption(notice.WarmStartFromCycles, "the replay begins with 3 jobs"))
+		}
+		if foot := r.teams().Foot; strings.Contains(foot, "after the end of the log") != differs {
+			t.Errorf("the slide on the teams has the foot %q, want the note on later work: %t", foot, differs)
+		}
+		if foot := r.period().Foot; strings.Contains(foot, "when the log began") != differs {
+			t.Errorf("the slide on the period has the foot %q, want the note on guessed jobs: %t", foot, differs)
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -159,6 +160,9 @@ func (r Result) period() *Slide {
 	}
 	if check := r.Answer.Brief.Check; check != nil && check.Tiers != nil && check.Tiers.Preemptions > 0 {
 		s.Foot = plots.JoinSentences(s.Foot, "Unlike a busy share, the use includes work that preemptions discarded.")
+	}
+	if r.Answer.Assumptions.Has(notice.WarmStartFromCycles) {
+		s.Foot = plots.JoinSentences(s.Foot, "A simulated busy share also counts the jobs that gangplan assumes were running when the log began.")
 	}
 	return s
 }
@@ -331,6 +335,9 @@ func (r Result) teams() *Slide {
 	foot := r.logFoot()
 	if !months.hasStarts() {
 		foot = plots.JoinSentences(foot, "The log has no start times, so each job counts from its submission.")
+	}
+	if slices.ContainsFunc(slices.Concat(months...), lookback.Row.RunsOn) {
+		foot = plots.JoinSentences(foot, "The GPU-hours and any costs include what the last jobs used after the end of the log, but a share of a quota does not.")
 	}
 	if len(shown) < len(names) {
 		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the %d largest %ss.", len(shown), r.rowNoun()))

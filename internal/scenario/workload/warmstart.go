@@ -20,10 +20,6 @@ import (
 // TooShortForWarmStart is the code of the note on a log to which a warm start adds no jobs.
 const TooShortForWarmStart notice.Code = "too-short-for-warm-start"
 
-// WarmStartFromCycles is the code of the note on the jobs that a repetition of the log adds. It is a guess if they
-// have much of the work.
-const WarmStartFromCycles notice.Code = "warm-start-from-cycles"
-
 // leftAt returns what is left at a later time of a job that starts when it is submitted, as a carried
 // job at time 0.
 func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
@@ -131,7 +127,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	}
 	limitPods(jobs, r)
 	jobs.Sort()
-	note := notice.Assumption(WarmStartFromCycles, "the replay begins with the %s that would still be running if the same jobs had been submitted every %s before",
+	note := notice.Assumption(notice.WarmStartFromCycles, "the replay begins with the %s that would still be running if the same jobs had been submitted every %s before",
 		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
 		note = notice.KindGuessed.Note(note.Code, "%s. The period is so short that those jobs add %.0f%% to its work", note.Text, 100*addedWork/ownWork)

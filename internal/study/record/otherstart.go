@@ -5,7 +5,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 )
 
 // OtherStart returns the value of workload.start with which every command tests what its answer owes to the start of a log, or "" if
@@ -21,7 +20,7 @@ func OtherStart(s *scenario.Scenario, liftsQuotas bool) (start string) {
 		return ""
 	case s.Warnings.Has(notice.LateWork), liftsQuotas && !s.Config.Warm && s.Parsed().Facts.Has(notice.FactOverfilledQuotas):
 		start = "warm"
-	case s.Assumptions.Has(workload.WarmStartFromCycles):
+	case s.Assumptions.Has(notice.WarmStartFromCycles):
 		start = "empty"
 	default:
 		return ""
