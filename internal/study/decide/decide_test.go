@@ -107,3 +107,23 @@ func TestLeastOfReturnsTheSetupAtTheLeastPosition(t *testing.T) {
 		}
 	}
 }
+
+func TestLeastBelowFindsTheLeastPositionAndIsQuickNearTheLast(t *testing.T) {
+	const from, last = 3, 40
+	for least := from; least <= last+1; least++ {
+		runs := 0
+		got, err := LeastBelow(from, last, func(at int) (*int, error) {
+			runs++
+			if at < least {
+				return nil, nil
+			}
+			return &at, nil
+		})
+		if err != nil || (got == nil) != (least > last) || got != nil && *got != least {
+			t.Errorf("from %d on: got %v, %v", least, got, err)
+		}
+		if least >= last && runs > 2 {
+			t.Errorf("from %d on: %d runs, want at most 2", least, runs)
+		}
+	}
+}

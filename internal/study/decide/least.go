@@ -37,6 +37,29 @@ func LeastOf[Setup any](from int, probes []int, passing func(at int) (*Setup, er
 	return least, err
 }
 
+// LeastBelow is LeastOf for an answer that is mostly near the last position. It goes down from there in steps that double, and then bisects.
+// It returns nil if the last position fails.
+func LeastBelow[Setup any](from, last int, passing func(at int) (*Setup, error)) (least *Setup, err error) {
+	passes := func(at int) (bool, error) {
+		setup, err := passing(at)
+		least = cmp.Or(setup, least)
+		return setup != nil, err
+	}
+	passed := last + 1
+	for _, drop := range Doubling(0, last-from) {
+		ok, err := passes(last - drop)
+		if err != nil {
+			return nil, err
+		}
+		if !ok {
+			_, err = bisect(last-drop, passed, passes)
+			return least, err
+		}
+		passed = last - drop
+	}
+	return least, nil
+}
+
 func bisect(failed, passed int, passes func(at int) (bool, error)) (int, error) {
 	for passed-failed > 1 {
 		middle := failed + (passed-failed)/2

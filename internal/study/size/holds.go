@@ -36,7 +36,7 @@ type Setting struct {
 }
 
 // Test puts the choice of the leading policy through the tests of package holds, and through some more. The result is nil unless that
-// choice is a cluster which meets targets on waits or delays. The error is that of a run.
+// choice is a cluster which meets targets on waits or delays. It fails only if a run fails.
 func (a *Answer) Test(ctx context.Context, setting Setting, more ...holds.Test) (*metrics.Holds, error) {
 	f, q := a.leader(), a.question
 	first := lists.Find(q.Targets, func(t *Target) bool { return t.BoundsTime() })
@@ -156,7 +156,7 @@ func (d *testedSize) Under(ctx context.Context, t holds.Test) (*metrics.Held, er
 		held.Outcome = metrics.Fails
 		if t.IsGuess() && !d.f.raisesFirst() {
 			first := subject.Nodes + 1
-			held.Nodes, err = d.leastUnder(ctx, t, first, decide.Doubling(first, max(first, d.f.search.largestPurchase())))
+			held.Nodes, err = d.leastUnder(ctx, t, first, max(first, d.f.search.largestPurchase()))
 		}
 	case !t.IsGuess() || len(subject.Sides) == 1:
 	case buys:
@@ -244,40 +244,46 @@ func (d *testedSize) tryFewerNodes(ctx context.Context, t holds.Test, held *metr
 		return nil
 	}
 
-	found, err := d.leastUnder(ctx, t, least, []int{fewer})
+	lowest, err := decide.LeastBelow(least, fewer, func(nodes int) (*Point, error) { return d.passing(ctx, t, nodes) })
+	if lowest == nil || err != nil {
+		return err
+	}
+	found, err := d.leastFrom(ctx, t, lowest, fewer)
 	if found == nil {
 		return err
 	}
-	anyway, err := d.leastUnder(ctx, holds.Test{}, fewer, []int{fewer}) // waits do not fall steadily with the nodes
+	anyway, err := d.leastUnder(ctx, holds.Test{}, fewer, fewer) // waits do not fall steadily with the nodes
 	if anyway == nil {
 		held.Outcome, held.Nodes = metrics.Needless, found
 	}
 	return err
 }
 
-// leastUnder returns the fewest nodes from some on that suffice under a test, or nil. The search tries some ascending sizes first, and
-// ends with the last of them. Only the size that it finds gets the later replays, and a miss there continues the search above it.
-func (d *testedSize) leastUnder(ctx context.Context, t holds.Test, least int, probes []int) (*int, error) {
-	for {
-		p, err := decide.LeastOf(least, probes, func(nodes int) (*Point, error) { return d.passing(ctx, t, nodes) })
-		if p != nil && err == nil {
-			err = d.confirm(ctx, p)
-		}
-		if p == nil || err != nil {
-			return nil, err
-		}
-		if p.suffices() {
-			return new(p.Nodes()), nil
-		}
-		least = p.Nodes() + 1
-		probes = decide.Doubling(least, probes[len(probes)-1])
+// leastUnder returns the fewest nodes in a range that suffice under a test, or nil.
+func (d *testedSize) leastUnder(ctx context.Context, t holds.Test, least, most int) (*int, error) {
+	p, err := decide.LeastOf(least, decide.Doubling(least, most), func(nodes int) (*Point, error) { return d.passing(ctx, t, nodes) })
+	if p == nil || err != nil {
+		return nil, err
 	}
+	return d.leastFrom(ctx, t, p, most)
+}
+
+// leastFrom gives the later replays to a point whose first replay suffices under a test. It returns the nodes of that point if they still
+// suffice, and otherwise goes on with the sizes above it.
+func (d *testedSize) leastFrom(ctx context.Context, t holds.Test, p *Point, most int) (*int, error) {
+	if err := d.confirm(ctx, p); err != nil {
+		return nil, err
+	}
+	if p.suffices() {
+		return new(p.Nodes()), nil
+	}
+	return d.leastUnder(ctx, t, p.Nodes()+1, most)
 }
 
 // passing returns the point of some nodes under a test, or nil unless its first replay suffices.
 func (d *testedSize) passing(ctx context.Context, t holds.Test, nodes int) (*Point, error) {
 	s := d.f.search.over(nil, nil)
-	s.ctx, s.replays = ctx, &replayState{logged: s.replays.logged} // leastUnder decides on the later replays
+	s.ctx, s.replays = ctx, &replayState{logged: s.replays.logged} // leastFrom decides on the later replays
 	premise := Premise{choice: d.f.Choice}
 	if t.Sets != nil {
 		premise.Sets = t.Sets(s.q.evaluator.Base)
@@ -336,7 +342,7 @@ func (a *Answer) SlowerModels() *holds.Test {
 }
 
 // CopyNotes says if the copied jobs of an answer for more demand overstate its waits. schedule is that of the answer, and may be nil. buys
-// says whether the answer buys nodes without it. The error is that of a run.
+// says whether the answer buys nodes without it. It fails only if a run fails.
 func (a *Answer) CopyNotes(ctx context.Context, schedule *answer.Schedule, buys bool) (notice.List, error) {
 	f, q := a.leader(), a.question
 	if schedule != nil && !schedule.Leads { // the headline is then for today's demand
