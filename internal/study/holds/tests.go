@@ -138,7 +138,11 @@ func (s *Subject) checkpoints() *Test {
 		rule := file.Rule{Set: file.JobChanges{Checkpoint: &file.Checkpoint{Interval: hour}}}
 		return []string{"workload.rules", file.Block(append(slices.Clone(f.Workload.Rules), rule))}
 	}
-	return &Test{Code: notice.LostFromStart, Clause: "if interrupted jobs resume from hourly checkpoints", Sets: hourly, Remedy: ranking.CheckpointRemedy + "."}
+	remedy := ranking.CheckpointRemedy + "."
+	if len(s.Sides[0].Scenario.Parsed().Workload.Rules) > 0 { // --set would replace them
+		remedy = "If your jobs resume, add the rule {set: {checkpoint: {interval: 1h}}} to the list in workload.rules."
+	}
+	return &Test{Code: notice.LostFromStart, Clause: "if interrupted jobs resume from hourly checkpoints", Sets: hourly, Remedy: remedy}
 }
 
 // Pods that fill their nodes leave less for packing and topology to gain than smaller pods do.
