@@ -27,7 +27,7 @@ const (
 	FromMeasuring Source = "measured"
 )
 
-// Grounds returns those of an answer that has a Brief. The table of its tiers and its caveats are not among them.
+// Grounds returns the grounds of an answer that has a Brief. The table of its tiers and its caveats are not among them.
 func (a *Answer) Grounds() (grounds []Ground) {
 	a = a.ForSlides()
 	b, findings := a.Brief, notice.List(a.Findings)

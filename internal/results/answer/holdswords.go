@@ -140,7 +140,7 @@ func onEffect(opening string, t Held) string {
 	return fmt.Sprintf("%s, the %s %s.", opening, title, change)
 }
 
-// names returns those of the decided side and of the other one.
+// names returns the name of the decided side and the name of the other side.
 func (h Holds) names() (decided, other string) {
 	if len(h.Names) == 2 {
 		return h.Names[0], h.Names[1]

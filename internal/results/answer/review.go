@@ -26,7 +26,7 @@ type Review struct {
 
 	// Options are the rows that a summary draws, each named in everyday words. KeyRows chooses them.
 	Options []Row
-	// Metric is that of the options' ExpectedWait, and BoundSeconds is the target on it. Without a Metric, the rows have their delays.
+	// Metric is the metric of the options' ExpectedWait, and BoundSeconds is the target on it. Without a Metric, the rows have their delays.
 	Metric          string
 	BoundSeconds    float64
 	RecordedSeconds *float64 // of the Metric, in the log
@@ -38,7 +38,7 @@ type Review struct {
 
 	// These describe a purchase.
 	Purchase     string   // the nodes in words, unless they are like today's
-	Mix          string   // the sentence on the nodes to own beside rented ones
+	Mix          string   // the sentences on the nodes to own beside rented ones
 	Cost         *float64 // of the Purchase for 30 days; nil if only the whole bill is known
 	SaferCost    *float64 // of the purchase with headroom
 	Chance       Chance   // of the decided size, if the Ruling has only its low end
@@ -60,7 +60,7 @@ type Review struct {
 	Networks    *Networks // nil unless the network is its only question beside the scheduler
 }
 
-// Review returns that of an answer with a Brief.
+// Review returns the review of an answer that has a Brief.
 func (a *Answer) Review() Review {
 	if a.Brief.Review == nil {
 		return Review{}
@@ -120,7 +120,7 @@ type EffectReview struct {
 	IsPlain bool
 }
 
-// EffectFigures are those of one side of a what-if.
+// EffectFigures are the figures of one side of a what-if.
 type EffectFigures struct {
 	Name           string
 	P95WaitSeconds *float64

@@ -109,7 +109,7 @@ func stepsTitle(ruling Ruling, changes int, buys bool) string {
 	return fmt.Sprintf("buy %s now, and measure again in four weeks", nodes)
 }
 
-// Changes has those of the scheduler that an answer asks for. Any of a plan that keeps its cluster are optional, and no step.
+// Changes returns the changes of the scheduler that an answer asks for. If a plan keeps its cluster, its changes are optional, and are no step.
 func (a *Answer) Changes() []Step {
 	if a.Result().Ruling.Kind == Keep {
 		return nil
@@ -176,7 +176,7 @@ func (a *Answer) QuotaAction() string {
 // onlyShowsSizes reports whether a ruling has the waits on more nodes, and recommends no purchase.
 func (r Ruling) onlyShowsSizes() bool { return r.Kind == Options || r.Kind == OutOfReach }
 
-// HasSaferSize reports whether the headroom adds nodes to those of a ruling.
+// HasSaferSize reports whether the headroom adds nodes to the size of a ruling.
 func (r Ruling) HasSaferSize() bool {
 	return r.NodesWithHeadroom != nil && r.Nodes != nil && *r.NodesWithHeadroom > *r.Nodes
 }

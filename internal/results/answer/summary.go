@@ -60,7 +60,7 @@ type summing struct {
 	unit     timeUnit
 }
 
-// Summary returns that of an answer with a Brief.
+// Summary returns the summary of an answer that has a Brief.
 func (a *Answer) Summary() Summary {
 	a = a.ForSlides()
 	leading, _ := a.statements(Page)

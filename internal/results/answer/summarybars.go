@@ -114,7 +114,7 @@ func headingOf(metric string) string {
 
 func nounOf(metric string) string { return cmp.Or(everydayWords[metric].noun, metrics.Title(metric)) }
 
-// nounFor names a metric in a sentence. Only that of the chart needs no further words.
+// nounFor names a metric in a sentence. Only the metric of the chart needs no further words.
 func (s *summing) nounFor(metric string) string {
 	if metric != s.metric && nounOf(metric) == nounOf(s.metric) {
 		return metrics.Title(metric)
@@ -258,7 +258,7 @@ func (s *summing) waitingChart() BarChart {
 	return c
 }
 
-// recordedMetric is that of the target if the log has it, and otherwise the p95 wait.
+// recordedMetric returns the metric of the target if the log has it, and otherwise the p95 wait.
 func (s *summing) recordedMetric() string {
 	if s.review.RecordedSeconds != nil {
 		return s.review.Metric
@@ -274,7 +274,7 @@ func (s *summing) recordedChart() BarChart {
 	return c
 }
 
-// recordedBars have the wait of the whole log, and that of its end. The answer must have a Check.
+// recordedBars have the wait of the whole log, and the wait of its end. The answer must have a Check.
 func (s *summing) recordedBars() (bars []Bar) {
 	check, metric := s.Brief.Check, s.recordedMetric()
 	add := func(label string, seconds float64) {

@@ -49,7 +49,7 @@ func (s *summing) goal() string {
 	return fmt.Sprintf("cutting the %s from %s to %s", nounOf(s.metric), s.unit.number(*today), s.unit.exact(bound))
 }
 
-// chance returns that of the ruling's size. A size that buys nothing may have spare nodes, so only its low end is known.
+// chance returns the chance of the ruling's size. A size that buys nothing may have spare nodes, so only its low end is known.
 func (s *summing) chance(buys bool) Chance {
 	switch low := s.ruling.Chance; {
 	case low == nil:

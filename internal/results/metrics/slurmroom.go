@@ -17,7 +17,7 @@ type LimitRoom struct {
 	Account string   `json:"account,omitempty"` // "" for the limit of a whole QOS
 	QOS     string   `json:"qos,omitempty"`     // "" for the limit of a whole account
 	GPUs    float64  `json:"gpus"`
-	Classes []string `json:"classes"` // those of TeamUse that it applies to
+	Classes []string `json:"classes"` // the classes of TeamUse that the limit applies to
 }
 
 // slurmClasses divides jobs into the classes that can have other limits, and collects those limits.
@@ -41,7 +41,7 @@ func (c *slurmClasses) of(j *workloads.Job) string {
 }
 
 // add gives the limits of a job its class. As in Slurm, the first QOS with a limit of some kind overrides the later ones, and a QOS
-// with a limit for the whole group overrides those of the accounts.
+// with a limit for the whole group overrides the limits of the accounts.
 func (c *slurmClasses) add(job slurmJob) (class string) {
 	nameOf := func(account, qos string) string { return strings.TrimRight(account+"/"+qos+"/"+job.partition, "/") }
 	site := c.site
@@ -97,7 +97,7 @@ func (l LimitRoom) HasOwnerOf(other LimitRoom) bool {
 // Covers reports whether the limit applies to a use.
 func (l LimitRoom) Covers(u TeamUse) bool { return slices.Contains(l.Classes, u.Class) }
 
-// IgnoresSlurmLimits reports whether the policy ignores those of Room.Limits. s may be nil.
+// IgnoresSlurmLimits reports whether the policy ignores the limits in Room.Limits. s may be nil.
 func (s *Setup) IgnoresSlurmLimits() bool {
 	isLimit := func(rule string) bool { return slices.Contains(s.Ignores, notice.SiteRule(rule).Name) }
 	return s != nil && slices.ContainsFunc([]string{"QOS limits", "association limits", "limits as quotas", "limits on resources (the scenario's queues apply)"}, isLimit)

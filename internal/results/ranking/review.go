@@ -20,7 +20,7 @@ func ReviewOf(r *metrics.Run) answer.Review {
 	return answer.Review{Log: r.Log, Currency: Currency(r), IsNewCluster: r.Setup != nil && r.Setup.Expected != nil}
 }
 
-// addReview gives a brief that of a finding.
+// addReview gives a brief the review of a finding.
 func (f *Finding) addReview(b *answer.Brief) {
 	b.Review = func() answer.Review {
 		all := Candidates(f)

@@ -18,7 +18,7 @@ import (
 // The names of the bars that belong to no single team.
 const restOfTeams, unusedGPUs = "all others", "unused GPUs"
 
-// price returns that of a GPU-hour with its currency. It is "" unless all GPUs have one price.
+// price returns the price of a GPU-hour with its currency. It is "" unless all GPUs have one price.
 func (r Result) price() string {
 	if r.LookBack == nil {
 		return ""

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// decidedRow returns the recommended row, or that of a what-if, or nil.
+// decidedRow returns the recommended row, or the row of a what-if, or nil.
 func decidedRow(result answer.Result) *answer.Row {
 	isOfWhatIf := func(row *answer.Row) bool { return result.Ruling.Kind == answer.Effect && !row.IsBase && !row.IsDetail }
 	return cmp.Or(answer.AdvisedRow(result.Rows, result.Ruling), lists.Find(result.Rows, isOfWhatIf))

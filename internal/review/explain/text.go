@@ -63,7 +63,7 @@ type printer struct {
 
 const dateLayout = "2006-01-02T15:04:05"
 
-// clockWidth is that of the column of times.
+// clockWidth is the width of the column of times.
 func (p *printer) clockWidth() int {
 	if p.start.IsZero() {
 		return 13

@@ -66,7 +66,7 @@ type Page struct {
 	isDrawn   bool                 // the pictures of its slides
 	rowNames  map[string]string    // by the labels of the policies; see rowName
 	rows      []*ranking.Candidate // of the first table, whose order the details follow; may be nil
-	isWhatIf  bool                 // the runs of the details are not those of today's cluster
+	isWhatIf  bool                 // the details have runs of another cluster than today's
 }
 
 type section struct {

@@ -17,7 +17,7 @@ import (
 type Offer struct {
 	Name     string `yaml:"name,required"` // identifies the offer in the answer
 	GPUs     int    `yaml:"gpus,required"` // of one node
-	GPUModel string `yaml:"gpuModel"`      // the model of its GPUs; default: that of today's nodes
+	GPUModel string `yaml:"gpuModel"`      // the model of its GPUs; default: the model of today's nodes
 	// sold together, as one rack; default: 1
 	Nodes int `yaml:"nodes,positive" json:",omitzero"`
 	// the full cost of one node for one hour, whether it works or not

@@ -7,7 +7,7 @@ type RentedPool struct {
 	Name     string  `yaml:"name,required"`     // identifies the pool in results
 	Max      int     `yaml:"max,required"`      // the most nodes at once
 	GPUs     int     `yaml:"gpus,required"`     // of one node
-	GPUModel string  `yaml:"gpuModel"`          // the model of its GPUs; default: that of the owned nodes
+	GPUModel string  `yaml:"gpuModel"`          // the model of its GPUs; default: the model of the owned nodes
 	NodeHour float64 `yaml:"nodeHour,required"` // the price of one node for one hour
 
 	// added to those of the owned node, as for a flavor

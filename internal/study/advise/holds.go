@@ -24,7 +24,7 @@ type Testing struct {
 }
 
 // Test puts a choice through the tests of package holds. The result is nil without a recommendation, and for one that only ends a loop of
-// evictions. The error is that of a run.
+// evictions. It fails only if a run fails.
 func (c *Choice) Test(ctx context.Context, known Testing) (*metrics.Holds, error) {
 	if c.Recommendation == nil || c.Recommendation.EndsLoop() {
 		return nil, nil
@@ -129,7 +129,7 @@ func (s *search) under(ctx context.Context, o *option, t holds.Test, replays int
 }
 
 // TodayWithExactLimits runs today's setup with the true run times as time limits. It returns nil unless the scheduler lacks the limits
-// of most jobs, and jobs are late. The error is that of a run.
+// of most jobs, and jobs are late. It fails only if a run fails.
 func (c *Choice) TodayWithExactLimits(ctx context.Context) (*metrics.Run, error) {
 	today := c.search.today
 	if !today.replayed.shown(false).LacksTimeLimits() || !ranking.FarApart(today.replayed.delays().MeanSeconds(), 0) {

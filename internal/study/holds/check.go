@@ -19,7 +19,7 @@ import (
 type Decision interface {
 	Subject() Subject
 	// Under returns the figures and the outcome of a test, which need not know of metrics.Shifts. It returns nil if the test says
-	// nothing, as when the outcome of some jobs is unknown. The error is that of a run.
+	// nothing, as when the outcome of some jobs is unknown. It fails only if a run fails.
 	Under(ctx context.Context, t Test) (*metrics.Held, error)
 }
 
@@ -31,7 +31,7 @@ type Subject struct {
 	Sides []Side
 	// Logged is the cluster whose waits the log has recorded, with one policy. It may be nil.
 	Logged *scenario.Scenario
-	// Changes are those of the scheduler that the decided side has.
+	// Changes has the changes of the scheduler on the decided side.
 	Changes []string
 	// IsPlain says that the user has asked for plain simulations, so that only the start of the log is tested.
 	IsPlain bool
@@ -43,7 +43,7 @@ type Side struct {
 	Values   metrics.Values
 }
 
-// Check puts a decision through the tests that apply to it, and then through some more. The error is that of a run.
+// Check puts a decision through the tests that apply to it, and then through some more. It fails only if a run fails.
 func Check(ctx context.Context, d Decision, more ...Test) (*metrics.Holds, error) {
 	subject := d.Subject()
 	result := subject.Holds

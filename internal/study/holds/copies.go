@@ -12,7 +12,7 @@ import (
 )
 
 // CopiesOverstate reports whether the users of a log fit their jobs to the free GPUs, which the copies in a grown scenario do not. It moves
-// the jobs that have a copy by two weeks, and adds none. today is the logged cluster with one policy. The error is that of a run.
+// the jobs that have a copy by two weeks, and adds none. today is the logged cluster with one policy. It fails only if a run fails.
 //
 // The bounds were chosen on one site, whose results docs/validation.md has.
 func CopiesOverstate(ctx context.Context, today, grown *scenario.Scenario) (bool, error) {

@@ -25,7 +25,7 @@ type Tested struct {
 }
 
 // Test puts the decision of a completed document through the tests of package holds. It stores the results with the outcomes, and
-// renews the words of the document. The error is that of a run.
+// renews the words of the document. It fails only if a run fails.
 func Test(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, d *report.Document, known Tested) error {
 	if d.Finding == nil || known.Choice == nil && s.Parsed().Workload.Trace == nil {
 		return nil

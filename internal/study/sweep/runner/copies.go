@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// copyNotes says if the copied jobs of the cell with the most demand overstate the waits. The error is that of a run.
+// copyNotes says if the copied jobs of the cell with the most demand overstate the waits. It fails only if a run fails.
 func (p *Plan) copyNotes(ctx context.Context, results *sweep.Sweep) (notice.List, error) {
 	if p.evaluator.Base.Workload.Trace == nil {
 		return nil, nil
