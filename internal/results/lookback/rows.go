@@ -67,11 +67,8 @@ func (r Row) MeanGPUs() float64 {
 	return (r.GPUHours - r.LaterGPUHours) / r.Hours
 }
 
-// RunsOn reports whether the team's jobs used so much after the end of the log that its GPU-hours clearly exceed what its share of the
-// quota implies.
-func (r Row) RunsOn() bool {
-	return r.Hours > 0 && r.ShareOfQuota != nil && r.LaterGPUHours > r.GPUHours/100
-}
+// RunsOn reports whether a notable part of the GPU-hours lies after the Hours of the row.
+func (r Row) RunsOn() bool { return r.Hours > 0 && r.LaterGPUHours > r.GPUHours/100 }
 
 // A table with more than mostFullRows leaves out the rows in which a team did nothing. mostRows keeps it within the memory of a laptop.
 const mostFullRows, mostRows = 100_000, 2_000_000

@@ -110,7 +110,7 @@ func WriteTable(w io.Writer, rows []Row, unit Unit, currency string) error {
 	if slices.ContainsFunc(rows, func(r Row) bool { return r.isPartial }) {
 		out.Printf("%s The log covers only a part of this %s.\n", partialMark, unit)
 	}
-	if slices.ContainsFunc(rows, Row.RunsOn) {
+	if slices.ContainsFunc(rows, func(r Row) bool { return r.RunsOn() && r.ShareOfQuota != nil }) {
 		out.Printf("  The GPU-hours include what the last jobs used after the end of the log, but the share of the quota does not.\n")
 	}
 	if after := slices.IndexFunc(rows, func(r Row) bool { return r.Hours == 0 }); after >= 0 {

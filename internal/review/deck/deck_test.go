@@ -423,7 +423,6 @@ func TestTheLookBackSaysWhyItsFiguresDifferFromOthers(t *testing.T) {
 	for _, differs := range []bool{false, true} {
 		r := resultWithRows("plan", 2)
 		r.LookBack = madeUpLookBack(3, 2)
-		r.LookBack.Months[0].ShareOfQuota = new(0.5)
 		if differs {
 			r.LookBack.Months[0].LaterGPUHours = r.LookBack.Months[0].GPUHours / 10
 			r.Answer.Assumptions.Add(notice.Assumption(notice.WarmStartFromCycles, "the replay begins with 3 jobs"))

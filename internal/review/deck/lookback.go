@@ -336,9 +336,7 @@ func (r Result) teams() *Slide {
 	if !months.hasStarts() {
 		foot = plots.JoinSentences(foot, "The log has no start times, so each job counts from its submission.")
 	}
-	if slices.ContainsFunc(slices.Concat(months...), lookback.Row.RunsOn) {
-		foot = plots.JoinSentences(foot, "The GPU-hours and any costs include what the last jobs used after the end of the log, but a share of a quota does not.")
-	}
+	foot = plots.JoinSentences(foot, onLaterWork(months))
 	if len(shown) < len(names) {
 		foot = plots.JoinSentences(foot, fmt.Sprintf("The chart shows the %d largest %ss.", len(shown), r.rowNoun()))
 	}
@@ -351,6 +349,18 @@ func (r Result) teams() *Slide {
 		s.Terms = meaningsOf(p95Wait)
 	}
 	return s
+}
+
+// onLaterWork is "" unless some jobs ran on after the end of the log, so that the bars have more than the period of the slide.
+func onLaterWork(months history) string {
+	later := lists.Filter(slices.Concat(months...), lookback.Row.RunsOn)
+	switch {
+	case later == nil:
+		return ""
+	case slices.ContainsFunc(later, func(r lookback.Row) bool { return r.ShareOfQuota != nil }):
+		return "The totals include what the last jobs used after the end of the log, but the shares of the quotas do not."
+	}
+	return "The totals include what the last jobs used after the end of the log."
 }
 
 // onPeaks explains how teams can wait for quotas that they use only in part. It is "" unless some team reached its quota.
