@@ -15,6 +15,14 @@ import (
 // a scheduler holds for the policies that a user derives from it.
 func (c *PolicyChoice) Root() string { return builtinBaseOf(c.Declaration) }
 
+// RootOf is Root for the name of a policy or of a scheduler. It returns any other word as it is.
+func RootOf(word string) string {
+	if d, isPolicy := policies.Lookup(file.PolicyName(word)); isPolicy {
+		return builtinBaseOf(d)
+	}
+	return word
+}
+
 // HasTopology reports whether the choice is Kueue with topology, under any name.
 func (c *PolicyChoice) HasTopology() bool { return c.Root() == "gang-topology" }
 

@@ -126,6 +126,18 @@ func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
 		rounds = 3
 	}
 
+	expectSameDigests := func(base string, args []string) {
+		like := "like-" + base
+		together := digestsUnder(t, args, base+","+like)
+		alone := []string{digestsUnder(t, args, base)[base], digestsUnder(t, args, like)[like]}
+		if together[base] != together[like] || alone[0] != alone[1] || alone[0] == "" {
+			t.Errorf("%s with %v: the digests are %v together, and %v alone", base, args, together, alone)
+		}
+	}
+
+	// gangplan guesses a cohort for the queues of this base, which matters only on too few nodes.
+	expectSameDigests("gang-topology", []string{"run", jobs, "-o", "json", "--nodes=12x8", "--quotas=llm=48,speech=16,vision=32", "--replays=1", "--vary=nodes=10"})
+
 	r := rand.New(rand.NewPCG(1, 2))
 	for round := range rounds {
 		base := policies.Builtin()[round%len(policies.Builtin())].Name
@@ -136,12 +148,7 @@ func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
 				args = append(args, "--"+name+"="+strings.ReplaceAll(value, "BASE", base))
 			}
 		}
-		like := "like-" + base
-		together := digestsUnder(t, args, base+","+like)
-		alone := []string{digestsUnder(t, args, base)[base], digestsUnder(t, args, like)[like]}
-		if together[base] != together[like] || alone[0] != alone[1] || alone[0] == "" {
-			t.Errorf("%s with %v: the digests are %v together, and %v alone", base, args, together, alone)
-		}
+		expectSameDigests(base, args)
 	}
 }
 

@@ -5,14 +5,13 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // inferFairShare gives Slurm fair share if jobs passed those of other users, since the order decides which teams bear a shortage.
 // Other rules let jobs pass too, so it does not if the waits of the single jobs, or of all together, then fit clearly worse.
 func inferFairShare(ctx context.Context, c *cluster) (*cluster, error) {
-	if file.PolicyName(c.knownScheduler()) != scenario.PreemptingBatch || c.given.Slurm != nil || c.hasSchedulersObjects() {
+	if scenario.RootOf(c.knownScheduler()) != scenario.PreemptingBatch || c.given.Slurm != nil || c.hasSchedulersObjects() {
 		return c, nil
 	}
 	s := c.asLogged()

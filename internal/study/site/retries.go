@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -11,7 +12,7 @@ import (
 // nodes only after a release in its own cohort, and bare quotas do not say that the queues lack one.
 func (c *cluster) setSharedRetries() error {
 	queues := c.evaluator.Base.Queues
-	hasTopology := file.PolicyName(c.knownScheduler()) == "gang-topology"
+	hasTopology := scenario.RootOf(c.knownScheduler()) == "gang-topology"
 	hasCohort := slices.ContainsFunc(queues, func(q file.Queue) bool { return q.Cohort != "" })
 	if !hasTopology || c.limits.quotas == "" || len(queues) < 2 || hasCohort {
 		return nil
