@@ -153,11 +153,11 @@ var factNotes = map[FactCode]Note{
 		WithRemedy(". ", "To try such a quota on the logged jobs, give --set quota.NAME=GPUS"),
 	FactSharedRetries: Assumption("shared-retries", "the queues share a cohort in which they cannot borrow, so Kueue retries a job that found no nodes when any team's job ends").
 		WithRemedy("; ", "if your queues have no cohort, give their manifests or a dump"),
-	FactPastEvents: Warning(WhatIfTerms, "today's figures include your events, as a part of the cluster's past").
+	FactPastEvents: Warning(WhatIfTerms, "the figures for today include your events, as a part of the cluster's past").
 		WithRemedy(". ", "To try an outage as a what-if, give --set outage=DOMAIN@START+LENGTH"),
-	FactPastFailures: Warning(WhatIfTerms, "today's figures include your failures, as a part of the cluster's past").
+	FactPastFailures: Warning(WhatIfTerms, "the figures for today include your failures, as a part of the cluster's past").
 		WithRemedy(". ", "To try failures as a what-if, give --set mtbf=TIME"),
-	FactStatedToday: Warning(WhatIfTerms, "today's figures include "+value+", as a fact of your cluster").
+	FactStatedToday: Warning(WhatIfTerms, "the figures for today include "+value+", as a fact of your cluster").
 		WithRemedy(". ", "To try it as a what-if, use run with --vary "+quotedValue),
 	FactHopelessTimeout: Doubt(HopelessTimeout, "the readiness timeout of "+value+" is too short for the pods' start-up: under 1%% of the gangs can meet it").
 		WithRemedy(". ", "Each job got only one attempt, so try a longer timeout, as with --set timeout=30m").Weighing(StopsAnswer),
