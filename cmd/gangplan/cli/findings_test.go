@@ -94,7 +94,7 @@ var findingCases = []struct{ line, codes string }{
 	{"size teams.csv --nodes 4x8 --policy kueue --quotas a=8,b=24 --target p95<=30m --vary cluster.synthetic.hosts=4,5", "waits-for-quota"},
 	{"size -f mix.yaml --target p95<=30m", "other-hardware"},
 	{"size -f mix.yaml --set rented[0].gpuModel=h100 --target p95<=30m", "unknown-speed"},
-	{"size -f long.yaml --target p95<=30m --allow-overload", "other-start"},
+	{"size long.csv --nodes 10x8 --policy kueue --target p95<=30m --allow-overload", "other-start"},
 	{"size -f late.yaml --target p95<=1m", "unexplained-waits"},
 	{"size -f large.yaml --target utilisation>=0.3 --vary nodes=2,8", "only-unfit"},
 	{"size -f quotas.yaml --policy kueue --target p95<=90h --headroom 100%", "quotas-must-grow"},
