@@ -89,7 +89,7 @@ func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
 	if p.Mix == nil || *p.Today.Met || *p.Match == record.Poor {
 		t.Fatalf("%s match: %s", *p.Match, p.Decision)
 	}
-	wantHeadline(t, []string{pageOf(t, "p")}, "nodes to own")
+	wantHeadline(t, []string{pageOf(t, "p")}, fmt.Sprintf("Own %d nodes", p.After.Nodes))
 	f := sizeOf(t, "--set prices.gpuHour.default=1.5"+flags)
 	if f.Match != *p.Match || f.Mix.Cheapest == nil {
 		t.Errorf("%s match: %v", f.Match, f.Sentences)

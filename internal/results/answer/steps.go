@@ -71,10 +71,10 @@ func (a *Answer) Steps() *Steps {
 		s.Title = "change the settings now, and measure again before you buy"
 		s.Steps = slices.Concat(changes, []Step{newLog}, a.purchases(IfWaitsStay))
 	case ruling.onlyShowsSizes():
-		s.Title = stepsTitle(ruling, len(changes), false)
+		s.Title = stepsTitle(ruling, len(changes), false, false)
 		s.Steps = slices.Concat(changes, []Step{newLog})
 	default:
-		s.Title = stepsTitle(ruling, len(changes), buys)
+		s.Title = stepsTitle(ruling, len(changes), buys, review.Mix != "")
 		s.Steps = slices.Concat(changes, a.purchases(Now), a.saferPurchase(), []Step{newLog})
 	}
 	s.Steps = append(s.Steps, review.Needs...)
@@ -90,10 +90,10 @@ func (a *Answer) Steps() *Steps {
 	return s
 }
 
-// stepsTitle is a clause on steps that are all due now.
-func stepsTitle(ruling Ruling, changes int, buys bool) string {
+// stepsTitle is a clause on steps that are all due now. rents says that the decided cluster has rented nodes.
+func stepsTitle(ruling Ruling, changes int, buys, rents bool) string {
 	switch {
-	case ruling.Kind == Own || ruling.Kind == ChangeAndOwn:
+	case rents:
 		return "own some nodes, rent the rest, and measure again in four weeks"
 	case !buys || ruling.NodesToBuy == nil:
 		return fmt.Sprintf("make %s to the scheduler now, and measure again in four weeks", text.Count(changes, "change"))
@@ -175,6 +175,9 @@ func (a *Answer) QuotaAction() string {
 
 // onlyShowsSizes reports whether a ruling has the waits on more nodes, and recommends no purchase.
 func (r Ruling) onlyShowsSizes() bool { return r.Kind == Options || r.Kind == OutOfReach }
+
+// IsMix reports whether a ruling chooses between owned and rented nodes, which it does by their cost.
+func (r Ruling) IsMix() bool { return r.Kind == Own || r.Kind == ChangeAndOwn }
 
 // HasSaferSize reports whether the headroom adds nodes to the size of a ruling.
 func (r Ruling) HasSaferSize() bool {

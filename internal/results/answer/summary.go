@@ -165,7 +165,9 @@ func (s *summing) ofHeadline() Summary {
 	}
 
 	sum.add(WhyPoint, why...)
-	if s.buysNow() {
+	if s.ruling.IsMix() {
+		sum.add(CostPoint, s.onBillOfMix())
+	} else if s.buysNow() {
 		sum.add(CostPoint, s.onPurchaseCost())
 	}
 	sum.add(RiskPoint, risks...)

@@ -3,6 +3,7 @@ package answer
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -69,6 +70,18 @@ func (s *summing) onPurchaseCost() string {
 		return ""
 	}
 	return fmt.Sprintf(text.Plural(*toBuy, "The %s costs %s a month.", "The %s cost %s a month."), text.Count(*toBuy, "new node"), s.money(*s.review.Cost))
+}
+
+// onBillOfMix sets the bill of some owned and rented nodes against today's. It is "" if they are equal or unknown.
+func (s *summing) onBillOfMix() string {
+	switch _, decided := s.sides(); {
+	case decided == nil || decided.AddedCost == nil || math.Abs(*decided.AddedCost) < 1:
+		return ""
+	case *decided.AddedCost < 0:
+		return fmt.Sprintf("With any rent included, that is %s a month less than today.", s.money(-*decided.AddedCost))
+	default:
+		return fmt.Sprintf("With any rent included, that is %s a month more than today.", s.money(*decided.AddedCost))
+	}
 }
 
 // onWaiting says why the logged jobs waited. It is nil unless the log shows that.

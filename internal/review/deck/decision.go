@@ -76,7 +76,7 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 		first, last := months[0], months[len(months)-1]
 		return fmt.Sprintf("The cluster needs at least %s in %s, and %d in %s.", text.Count(*first.Nodes, "node"), monthOf(first), *last.Nodes, monthOf(last))
 	case months != nil || advised == nil || base == nil || m.of(*advised) == nil || m.of(*base) == nil || result.Ruling.BuyAfter != "":
-	case result.Ruling.IsTie || result.Ruling.Kind == answer.Options || r.Answer.Review().HasOtherTargets:
+	case result.Ruling.IsTie || result.Ruling.IsMix() || result.Ruling.Kind == answer.Options || r.Answer.Review().HasOtherTargets:
 	case advised.IsBase && advised.Nodes > 0:
 		return fmt.Sprintf("On today's %s, the %s is %s over the whole period.", text.Count(advised.Nodes, "node"), m.title, m.text(*advised))
 	case !advised.IsBase && m.text(*advised) != m.text(*base):

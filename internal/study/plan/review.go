@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -58,11 +57,8 @@ func (p *Plan) review() answer.Review {
 	if p.FirstStage != nil {
 		r.FirstStage = p.FirstStage.Nodes - p.Nodes.Today
 	}
-	if p.Mix != nil && p.Mix.Cheapest != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil {
-		r.Mix = fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)
-		if p.Nodes.Today > 0 {
-			r.Mix += fmt.Sprintf(" Without any rent, today's nodes cost %s a month.", tableprint.Money(p.Mix.Today.OwnedMonthly(), p.Currency))
-		}
+	if p.After != nil {
+		r.Mix = p.Mix.Step()
 	}
 	return r
 }

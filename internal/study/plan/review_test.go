@@ -1,9 +1,13 @@
 package plan
 
 import (
+	"math"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -21,6 +25,35 @@ func TestTheBillOfAMixIsNotThePriceOfItsNewNodes(t *testing.T) {
 		p := &Plan{IsWhole: true, Mix: mix, Cost: &Cost{Amount: 9}}
 		if got := p.review().Cost; (got != nil) != want {
 			t.Errorf("with the mix %v, the cost is %v, want one: %t", mix, got, want)
+		}
+	}
+}
+
+// Three jobs come together. The third waits 19 minutes on two nodes, unless it rents one at a far higher price.
+func TestTheAdvisedRowOfAMixHasTheDecidedCluster(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	for _, owned := range []string{"1", "2"} {
+		p := planOf(t, `cluster: {synthetic: {hosts: `+owned+`, gpus: 8}}
+rented: [{name: cloud, max: 4, gpus: 8, nodeHour: 300}]
+prices: {nodeHour: {default: 10}}
+workload: {start: empty, jobs: [{id: a, count: 60, submitEvery: 8h, gpus: 8, duration: 2h}, {id: b, count: 60, submitEvery: 8h, gpus: 8, duration: 20m},
+  {id: c, count: 60, submit: 1m, submitEvery: 8h, gpus: 8, duration: 4h}]}`)
+		if p.Mix == nil || p.Mix.Cheapest == nil || p.Mix.Cheapest.Rents {
+			t.Fatalf("from %s nodes: %s, want a mix that rents nothing", owned, p.Decision)
+		}
+		result := p.Answer().Result()
+		row := answer.AdvisedRow(result.Rows, result.Ruling)
+		saved := (p.Mix.Cheapest.CostPerHour - p.Mix.Today.CostPerHour) * metrics.HoursOfMonth
+		if row.ExpectedWait.Expected != *p.After.Wait || math.Abs(*row.AddedCost-saved) > 1 {
+			t.Errorf("from %s nodes: the row has a wait of %g s and adds %g, want %g s and %g", owned, row.ExpectedWait.Expected, *row.AddedCost, *p.After.Wait, saved)
+		}
+		if steps := p.Answer().Steps(); steps != nil && strings.Contains(steps.Title, "rent") {
+			t.Errorf("from %s nodes: the steps have the title %q, want none that rents", owned, steps.Title)
+		}
+		if points := p.Answer().Summary().Points; !slices.ContainsFunc(points, func(p answer.Point) bool { return p.Label == answer.CostPoint }) {
+			t.Errorf("from %s nodes: points = %v, want one on the cost", owned, points)
 		}
 	}
 }

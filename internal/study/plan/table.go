@@ -107,11 +107,18 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		return nil
 	}
 	add := func(kind answer.RowKind, label string, s *Sizing, nodes int) {
-		if s.At(nodes) != nil {
-			shown := shownSize{Point: *s.At(nodes), kind: kind, label: label, hasChanges: s == p.WithChanges}
-			shown.isAdvised = s == p.Decided() && p.recommends(nodes)
-			sizes = append(sizes, shown)
+		if s.At(nodes) == nil {
+			return
 		}
+		shown := shownSize{Point: *s.At(nodes), kind: kind, label: label, hasChanges: s == p.WithChanges}
+		shown.isAdvised = s == p.Decided() && p.recommends(nodes)
+		if shown.isAdvised && p.rentsOtherwise(s.At(nodes)) {
+			if nodes != p.Nodes.Today { // the row of the decided cluster takes its place
+				return
+			}
+			shown.isAdvised = false
+		}
+		sizes = append(sizes, shown)
 	}
 	addChanged := func() { add(answer.RecommendedRow, p.differences(true, p.Nodes.Today), p.WithChanges, p.Nodes.Today) }
 	addFewest := func(kind answer.RowKind, s *Sizing, nodes *int) {
@@ -181,6 +188,11 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText(), isApart: true})
 	}
 	return sizes
+}
+
+// rentsOtherwise reports whether the decided cluster has other pools than a point with its nodes, as their bills show. A curve has all pools.
+func (p *Plan) rentsOtherwise(point *Point) bool {
+	return p.Mix != nil && file.Or(point.CostPerHour, 0) != file.Or(p.After.CostPerHour, 0)
 }
 
 // withHeadroomRow adds the size with headroom among those that have the same settings, if the answer names it.

@@ -35,6 +35,19 @@ func (m *Mix) Action(b *Bill) string {
 	return fmt.Sprintf("own %s (%s) and %s", owned, against("today", b.Owned-m.Today.Owned), rent)
 }
 
+// Step words the cheapest mix for the steps of a review. It is "" for nil, and unless that mix rents.
+func (m *Mix) Step() string {
+	if m == nil || m.Cheapest == nil || !m.Cheapest.Rents {
+		return ""
+	}
+	bill := tableprint.Money(m.Cheapest.CostPerHour*metrics.HoursOfMonth, m.Currency)
+	step := fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(m.Cheapest.Owned, "node"), bill)
+	if m.Today.Owned > 0 {
+		step += fmt.Sprintf(" Without any rent, today's nodes cost %s a month.", tableprint.Money(m.Today.OwnedMonthly(), m.Currency))
+	}
+	return step
+}
+
 // sentences returns the cheapest mix and its alternative. The conditions become notes.
 func (m *Mix) sentences() []answer.Sentence {
 	switch {
