@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -20,6 +21,8 @@ import (
 type Tested struct {
 	Choice *advise.Choice     // nil without steps
 	Today  *scenario.Scenario // nil unless the scenario is a what-if
+	// ReplacesPolicy says that the what-if may have another scheduler than Today.
+	ReplacesPolicy bool
 	// IsBareLog says that the input is a log, and no scenario. A scenario without steps or replays asks only for its own runs.
 	IsBareLog bool
 }
@@ -128,10 +131,11 @@ func scenarioOf(s *scenario.Scenario, row *ranking.Candidate) *scenario.Scenario
 
 // logged returns today's cluster under the scheduler that it is known or assumed to run, or nil.
 func (k Tested) logged(s *scenario.Scenario) *scenario.Scenario {
-	if k.Today != nil {
-		s = k.Today
+	label := labelOfToday(s) // only the what-if knows the scheduler that a flag has named
+	if k.ReplacesPolicy {
+		label = labelOfToday(k.Today)
 	}
-	own, unknown := steps.Under(s, labelOfToday(s), nil)
+	own, unknown := steps.Under(cmp.Or(k.Today, s), label, nil)
 	if unknown != nil {
 		return nil
 	}
