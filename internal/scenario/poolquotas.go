@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -106,7 +107,18 @@ func (s *Scenario) BesideWhatIf(whatIf *Scenario) (*Scenario, error) {
 	if !whatIf.QuotasCountPools() {
 		return s, nil
 	}
-	f := new(*s.Parsed())
-	f.Rented, f.Scale.Quotas = WithLargestPools(f.Rented, whatIf.Parsed().Rented), whatIf.Parsed().Scale.Quotas
+
+	// As overrides, the two fields last through any later change of the file.
+	own, changed := s.Parsed(), whatIf.Parsed()
+	pools, poolsErr := file.Set(file.Generated, "rented", file.Block(WithLargestPools(own.Rented, changed.Rented)))
+	growth, growthErr := file.Set(file.Generated, "scale.quotas", file.Block(changed.Scale.Quotas))
+	if err := errors.Join(poolsErr, growthErr); err != nil {
+		return nil, err
+	}
+	f, err := own.With(pools, growth)
+	if err != nil {
+		return nil, err
+	}
+	f.Today = own.Today
 	return s.WithFile(f)
 }
