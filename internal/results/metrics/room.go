@@ -136,7 +136,7 @@ func usesOf(r *sim.Result, classes *slurmClasses) (uses []TeamUse) {
 		}
 
 		gpus := float64(row.GPUs) / topology.Milli
-		uses[at].GPUs += float64(gpus*runningWithin(window, row, r.End)) / float64(length)
+		uses[at].GPUs += float64(gpus*keptShare(row)*runningWithin(window, row, r.End)) / float64(length)
 		if !row.Carried {
 			uses[at].SubmittedGPUHours += float64(gpus*float64(min(row.Work, length))) / hour
 			jobs++
@@ -149,6 +149,17 @@ func usesOf(r *sim.Result, classes *slurmClasses) (uses []TeamUse) {
 		return cmp.Or(cmp.Compare(a.Team, b.Team), cmp.Compare(a.Queue, b.Queue), cmp.Compare(a.Class, b.Class))
 	})
 	return uses
+}
+
+// keptShare returns the part of a job's running time that no eviction has discarded. A change may spare the rest, so that is no work which
+// has to fit.
+func keptShare(row *sim.JobRow) float64 {
+	spent, lost := &row.Spent, row.Spent.Lost.Float64()
+	if lost == 0 || row.Evictions == [sim.NumCauses]int32{} {
+		return 1
+	}
+	kept := spent.Useful.Float64() + spent.StallLocality.Float64() + spent.StallContention.Float64()
+	return kept / (kept + lost)
 }
 
 // runningWithin returns the ns for which a job ran in a window. A row does not say when a job was interrupted, so its running
