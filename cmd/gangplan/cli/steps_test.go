@@ -24,8 +24,8 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0
-		if isVenus && len(runs) > 34 { // two of them choose the start, and eight probe the uplinks
-			t.Errorf("%d simulations of Venus ran to their end, want at most 34", len(runs))
+		if isVenus && len(runs) > 37 { // two of them choose the start, eight probe the uplinks, and three test the answer
+			t.Errorf("%d simulations of Venus ran to their end, want at most 37", len(runs))
 		}
 		if isVenus {
 			compareWithREADME(t, brief)
