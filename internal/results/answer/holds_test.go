@@ -97,3 +97,12 @@ func TestTheTableHasTheJobDelaysOfAStoredTest(t *testing.T) {
 		t.Errorf("the cells are %q, want %q", got, want)
 	}
 }
+
+func TestTheTableCallsOnlyAWaitBeyondTheTargetMissed(t *testing.T) {
+	for seconds, want := range map[float64]string{3000: "a target may be missed", 4000: "missed"} {
+		a := testedAnswer(metrics.NodesKept, nil, Held{Code: notice.MoreDemand, Outcome: metrics.Fails, Seconds: &seconds})
+		if got := a.Holds().Grid().Rows[1][2]; got != want {
+			t.Errorf("a failed test with %g s has the verdict %q, want %q", seconds, got, want)
+		}
+	}
+}

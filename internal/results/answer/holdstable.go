@@ -59,7 +59,7 @@ func (h Holds) Grid() tableprint.Grid {
 		return g
 	}
 
-	add("target of "+h.Target, func(t Held) string { return verdictsOfSizes[t.Outcome] })
+	add("target of "+h.Target, h.verdictOfSize)
 	if slices.ContainsFunc(h.Tests, func(t Held) bool { return t.Nodes != nil }) {
 		add("nodes needed", func(t Held) string {
 			if t.Nodes == nil {
@@ -77,6 +77,22 @@ func (h Holds) Grid() tableprint.Grid {
 		})
 	}
 	return g
+}
+
+// verdictOfSize says why a test fails whose figure meets the target. The high end of its range may miss that, or another target may be missed.
+func (h Holds) verdictOfSize(t Held) string {
+	switch {
+	case t.Outcome != metrics.Fails || t.Seconds == nil || h.missesBound(t):
+		return verdictsOfSizes[t.Outcome]
+	case t.IsOverloaded:
+		return "overloaded"
+	}
+	return "a target may be missed"
+}
+
+// missesBound reports whether the figure of a test misses its target. A test has another metric than the decision only if that does.
+func (h Holds) missesBound(t Held) bool {
+	return t.Seconds != nil && (*t.Seconds > h.BoundSeconds || t.Metric != h.Metric)
 }
 
 // cell writes a figure of a test, and names its metric unless the heading has that. jobDelay may be nil.

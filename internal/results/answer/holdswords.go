@@ -70,7 +70,7 @@ func (h Holds) onHolding(clauses []string) string {
 
 func (h Holds) onSize(opening string, t Held) string {
 	title, wait := metrics.Title(t.Metric), tableprint.RoundedWait(t.Seconds)
-	missesBound := t.Seconds != nil && (*t.Seconds > h.BoundSeconds || t.Metric != h.Metric)
+	missesBound := h.missesBound(t)
 	switch {
 	case t.Instead != "":
 		return fmt.Sprintf("%s, it costs less to %s.", opening, t.Instead)

@@ -37,18 +37,19 @@ type Review struct {
 	TodaysGPUs float64
 
 	// These describe a purchase.
-	Purchase     string   // the nodes in words, unless they are like today's
-	Mix          string   // the sentences on the nodes to own beside rented ones
-	Cost         *float64 // of the Purchase for 30 days; nil if only the whole bill is known
-	SaferCost    *float64 // of the purchase with headroom
-	Chance       Chance   // of the decided size, if the Ruling has only its low end
-	Headroom     float64  // of the safer sizes; 0.2 is 20 %
-	MayFallShort bool     // the changes meet the target so narrowly that the headline buys no nodes yet
-	GrowsQuotas  bool     // in a way that the result has not stored
-	SaferQuotas  string   // a clause that ends the step on the safer size
-	FirstStage   int      // the nodes that may be bought before the others
-	MayWait      bool     // the advised row has nodes that the changes alone may spare
-	Savings      []string // sentences on what would spare some of the nodes
+	Purchase      string   // the nodes in words, unless they are like today's
+	SaferPurchase string   // likewise, with headroom
+	Mix           string   // the sentences on the nodes to own beside rented ones
+	Cost          *float64 // of the Purchase for 30 days; nil if only the whole bill is known
+	SaferCost     *float64 // of the purchase with headroom
+	Chance        Chance   // of the decided size, if the Ruling has only its low end
+	Headroom      float64  // of the safer sizes; 0.2 is 20 %
+	MayFallShort  bool     // the changes meet the target so narrowly that the headline buys no nodes yet
+	GrowsQuotas   bool     // in a way that the result has not stored
+	SaferQuotas   string   // a clause that ends the step on the safer size
+	FirstStage    int      // the nodes that may be bought before the others
+	MayWait       bool     // the advised row has nodes that the changes alone may spare
+	Savings       []string // sentences on what would spare some of the nodes
 
 	Changes []Step // of the scheduler
 	Needs   []Step // the sizes for more demand

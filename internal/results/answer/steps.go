@@ -157,7 +157,9 @@ func (a *Answer) saferPurchase() []Step {
 	if *ruling.NodesToBuy == 0 {
 		format = "Also buy %s, for %d in all%s."
 	}
-	return []Step{{When: toBeSafer, What: fmt.Sprintf(format, text.Count(ruling.SaferToBuy(), "node"), *ruling.NodesWithHeadroom, a.Review().SaferQuotas)}}
+	review := a.Review()
+	nodes := cmp.Or(review.SaferPurchase, text.Count(ruling.SaferToBuy(), "node"))
+	return []Step{{When: toBeSafer, What: fmt.Sprintf(format, nodes, *ruling.NodesWithHeadroom, review.SaferQuotas)}}
 }
 
 // QuotaAction says what the quotas must do with the new nodes, without which no queue could use those. It may be "".

@@ -124,7 +124,13 @@ func (s *summing) hangsOnOtherTarget() bool {
 		return slices.ContainsFunc(s.review.Options, meets)
 	}
 	before, _ := s.sides()
-	return before != nil && meets(*before)
+	if before != nil && meets(*before) {
+		return true
+	}
+
+	// Other settings alone may meet it. The rows of a sweep can also have less demand.
+	meetsWithFewer := func(row Row) bool { return !row.IsBase && row.Nodes < *s.ruling.Nodes && meets(row) }
+	return s.buysNow() && s.ruling.Nodes != nil && !s.review.IsOfSweep && slices.ContainsFunc(s.Brief.Rows, meetsWithFewer)
 }
 
 // buysNow reports whether the decision has a purchase, and puts no step before it.
@@ -162,6 +168,12 @@ func (s *summing) ofHeadline() Summary {
 	}
 	if why == nil {
 		why = s.onWaiting()
+	}
+	if s.hangsOnOtherTarget() && s.buysNow() {
+		why = slices.Insert(why, 0, "Fewer nodes would meet your first target, so the purchase is for another of your targets.")
+	}
+	if s.ruling.Kind == OutOfReach && len(s.ruling.Changes) > 0 { // its headline has only those changes
+		risks = slices.Insert(risks, 0, "None of the simulated options meets the target.")
 	}
 
 	sum.add(WhyPoint, why...)

@@ -223,3 +223,10 @@ func TestTheBarsOfAWhatIfClaimNoMoreThanItsHeadline(t *testing.T) {
 		}
 	}
 }
+
+func TestAnAnswerWithoutACountOfNodesToBuyStillComesWithItsQuotas(t *testing.T) {
+	a := purchaseOfFour(func(b *Brief, _ *Review) { b.Ruling.NodesToBuy, b.Premises = nil, []string{QuotasGrow} })
+	if first := pointOf(a.Summary(), FirstPoint); first != RaiseInProportion {
+		t.Errorf("the point First is %q, want %q", first, RaiseInProportion)
+	}
+}

@@ -218,7 +218,8 @@ func (s *summing) preparations() (steps []string) {
 	if s.isMostlyUnexplained() {
 		return append([]string{"Find out why jobs waited."}, s.onWaiting()...)
 	}
-	if s.buysNow() {
+	needsQuotas := s.ruling.IsMix() || slices.Contains(s.Brief.Premises, QuotasGrow)
+	if s.buysNow() || needsQuotas && s.ruling.BuyAfter == "" && !s.ruling.onlyShowsSizes() {
 		steps = append(steps, s.QuotaAction())
 	}
 

@@ -215,7 +215,7 @@ func (s *summing) onSafer(toBuy int, cost, chance *float64) string {
 	if toBuy <= 0 {
 		return ""
 	}
-	purchase := text.Count(toBuy, "node")
+	purchase := cmp.Or(s.review.SaferPurchase, text.Count(toBuy, "node"))
 	if cost != nil {
 		purchase += ", for " + s.money(*cost) + " a month"
 	}

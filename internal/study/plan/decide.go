@@ -404,7 +404,7 @@ func (s *steps) countNodes(p *Plan) {
 	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 		p.HeadroomQuotas = decided.result.HeadroomQuotas()
-		if purchase := decided.result.Purchase; purchase != nil && purchase.Cost != nil {
+		if purchase := decided.result.Purchase; purchase != nil && purchase.Cost != nil && p.OwnedWithHeadroom == nil { // it has today's kinds
 			p.HeadroomCost = &Cost{Amount: *purchase.Cost, Currency: p.Currency}
 		}
 	}

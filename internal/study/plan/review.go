@@ -51,7 +51,9 @@ func (p *Plan) review() answer.Review {
 	if p.Cost != nil && p.Mix == nil { // the cost of a mix is the whole bill
 		r.Cost = &p.Cost.Amount
 	}
-	if p.HeadroomCost != nil && p.Mix == nil {
+	if p.OwnedWithHeadroom != nil { // a stored plan may have the cost of other nodes
+		r.SaferPurchase = p.OwnedWithHeadroom.Purchase()
+	} else if p.HeadroomCost != nil && p.Mix == nil {
 		r.SaferCost = &p.HeadroomCost.Amount
 	}
 	if p.FirstStage != nil {
@@ -72,6 +74,9 @@ func (p *Plan) options() []answer.Row {
 	rows := lists.Map(p.sizeRows(p.withHeadroomRow(p.shownSizes())), func(row answer.SizeRow) answer.Row { return row.Row })
 	decides := slices.ContainsFunc(rows, func(row answer.Row) bool { return row.Advised })
 	kinds := []answer.RowKind{answer.WhatIfRow, answer.HeadroomRow, answer.PurchaseRow, answer.RecommendedRow}
+	if p.Offers.Help() { // the curve without the changes has only today's kinds of nodes, and the answer quotes an offer
+		rows = lists.Filter(rows, func(row answer.Row) bool { return row.Advised || row.Kind != answer.PurchaseRow })
+	}
 	options := answer.KeyRows(lists.Filter(rows, func(row answer.Row) bool {
 		return row.IsBase || row.Advised || row.Nodes >= p.Nodes.Today && (!decides || slices.Contains(kinds, row.Kind))
 	}))

@@ -269,6 +269,9 @@ func (p *Plan) largerSizes() []shownSize {
 		point.Shares.Useful = o.Busy
 		shown := shownSize{Point: point, label: p.labelOfSize(o.Nodes), cost: o.Cost, isAdvised: p.recommends(o.Nodes)}
 		shown.hasChanges = p.MakesChanges()
+		if o.MonthlyCost != nil { // the cost of its further nodes lacks the rent
+			shown.MonthlyCost, shown.cost = o.MonthlyCost, nil
+		}
 		if o.Overloaded {
 			shown.label += ", overloaded"
 		}
