@@ -175,8 +175,19 @@ func TestVenus(t *testing.T) {
 	if a.After.WorkDelay > a.Before.WorkDelay/4 {
 		t.Errorf("the work delay falls from %.2f to %.2f hours, by less than 75 %%", a.Before.WorkDelay, a.After.WorkDelay)
 	}
-	if lender := a.Changes[1].Losers[0]; lender.Kind != metrics.ByQueue || !strings.Contains(strings.Join(a.Sentences, " "), lender.Name) {
-		t.Errorf("no sentence names a queue that loses by borrowing: %q", a.Sentences)
+
+	// The delays of two queues rise by minutes, which the table of teams leaves to chance.
+	losers := a.Changes[1].Losers
+	if len(losers) == 0 || slices.ContainsFunc(losers, func(l Loser) bool { return l.Kind != metrics.ByUser }) {
+		t.Errorf("by borrowing, %+v lose, want only some users", losers)
+	}
+}
+
+func TestAStepNamesTheQueuesThatLoseByIt(t *testing.T) {
+	losers := []Loser{{Kind: metrics.ByQueue, Name: "lender", Before: 1, After: 2}, {Kind: metrics.ByUser, Name: "someone", Before: 1, After: 2}}
+	a := &Answer{Changes: []Advice{{Name: "packing"}, {Name: "borrowing", Losers: losers}}}
+	if step := a.changeSentences()[2]; !strings.Contains(step, "lender") || strings.Contains(step, "someone") {
+		t.Errorf("the step is %q, want the queue and not the user", step)
 	}
 }
 
