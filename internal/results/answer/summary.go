@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -90,7 +91,7 @@ func (a *Answer) Summary() Summary {
 	}
 
 	sum.Ruling, sum.Foot = s.ruling, s.footOf(sum.Chart)
-	if sum.Chart.Metric == "" && s.isPlain() && s.metric == p95Metric { // no heading says what the title's wait is
+	if sum.Chart.Metric == "" && s.isPlain() && !s.hangsOnOtherTarget() && s.metric == p95Metric { // no heading says what the title's wait is
 		sum.Foot += " The wait is the time within which 95% of jobs start."
 	}
 	if s.review.Networks == nil { // otherwise those limit the choice of a scheduler, which is not the question
@@ -169,8 +170,8 @@ func (s *summing) ofHeadline() Summary {
 	if why == nil {
 		why = s.onWaiting()
 	}
-	if s.hangsOnOtherTarget() && s.buysNow() {
-		why = slices.Insert(why, 0, "Fewer nodes would meet your first target, so the purchase is for another of your targets.")
+	if s.hangsOnOtherTarget() && s.buysNow() && s.Brief.Target.Bounds != "" {
+		why = []string{fmt.Sprintf("The purchase is for all your targets: %s.", s.Brief.Target.Bounds), "The first target alone would take fewer nodes."}
 	}
 	if s.ruling.Kind == OutOfReach && len(s.ruling.Changes) > 0 { // its headline has only those changes
 		risks = slices.Insert(risks, 0, "None of the simulated options meets the target.")

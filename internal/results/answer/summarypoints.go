@@ -78,9 +78,9 @@ func (s *summing) onBillOfMix() string {
 	case decided == nil || decided.AddedCost == nil || math.Abs(*decided.AddedCost) < 1:
 		return ""
 	case *decided.AddedCost < 0:
-		return fmt.Sprintf("With any rent included, that is %s a month less than today.", s.money(-*decided.AddedCost))
+		return fmt.Sprintf("The whole bill for owned and rented nodes falls by %s a month.", s.money(-*decided.AddedCost))
 	default:
-		return fmt.Sprintf("With any rent included, that is %s a month more than today.", s.money(*decided.AddedCost))
+		return fmt.Sprintf("The whole bill for owned and rented nodes rises by %s a month.", s.money(*decided.AddedCost))
 	}
 }
 

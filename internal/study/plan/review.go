@@ -92,7 +92,7 @@ func (p *Plan) options() []answer.Row {
 		case row.Kind == answer.HeadroomRow && !row.Advised:
 			options[i].Name = "With " + row.Name + ", to be safer"
 		default:
-			options[i].Name = "With " + row.Name
+			options[i].Name = "With " + strings.TrimSuffix(row.Name, planMark)
 		}
 	}
 	return options

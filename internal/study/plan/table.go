@@ -61,6 +61,9 @@ func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 	return answer.TableOf(size.WithMarks(g, replays)), replays
 }
 
+// planMark ends the label of a decided cluster that lies on no curve.
+const planMark = " (the plan)"
+
 // A shownSize is a point with the reason for which the table has it.
 type shownSize struct {
 	Point
@@ -175,7 +178,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	// The decided cluster has a row even if it lies on no curve, as one with an offer's nodes does.
 	if p.namesSize() && !slices.ContainsFunc(sizes, func(s shownSize) bool { return s.isAdvised }) {
 		decided := shownSize{Point: *p.After, kind: answer.NeededRow, isAdvised: true, hasChanges: p.MakesChanges(), isApart: true}
-		decided.label = cmp.Or(p.differences(decided.hasChanges, decided.Nodes), p.BaseLabel()) + " (the plan)"
+		decided.label = cmp.Or(p.differences(decided.hasChanges, decided.Nodes), p.BaseLabel()) + planMark
 		if p.Mix == nil { // the cost of a mix is its whole bill
 			decided.cost = p.Cost
 		}
