@@ -79,7 +79,8 @@ func (h Holds) Grid() tableprint.Grid {
 	return g
 }
 
-// verdictOfSize says why a test fails whose figure meets the target. The high end of its range may miss that, or another target may be missed.
+// verdictOfSize returns the cell that says whether a test meets the target. A test can fail although its figure meets the target, because
+// the high end of the range misses it, or because another target is missed.
 func (h Holds) verdictOfSize(t Held) string {
 	switch {
 	case t.Outcome != metrics.Fails || t.Seconds == nil || h.missesBound(t):

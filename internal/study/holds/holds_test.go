@@ -169,7 +169,9 @@ func TestCopiesOverstateOnlyWhereUsersTakeTurns(t *testing.T) {
 
 func TestTheRemedyForCheckpointsKeepsTheRulesOfTheUser(t *testing.T) {
 	log := daily(1, "submit_hours,duration_hours,gpus,priority", at(0, "21,16,0"), at(20.5, "0.5,16,10"), at(50, "1,8,0"))
-	for rules, wantsFlag := range map[string]bool{"[]": true, "[{set: {maxDuration: 80h}}]": false} {
+	for rules, wantsFlag := range map[string]bool{
+		"[]": true, "[{set: {maxDuration: 80h}}]": false, "[{generated: true, set: {maxDuration: 80h}}]": true,
+	} {
 		sides := lists.Map([]string{"true", "false"}, func(preempts string) *scenario.Scenario {
 			s, err := record.ScenarioWith(site(t, log, "policies: [gang], preemption: "+preempts), "workload.rules", rules)
 			if err != nil {

@@ -139,7 +139,8 @@ func (s *Subject) checkpoints() *Test {
 		return []string{"workload.rules", file.Block(append(slices.Clone(f.Workload.Rules), rule))}
 	}
 	remedy := ranking.CheckpointRemedy + "."
-	if len(s.Sides[0].Scenario.Parsed().Workload.Rules) > 0 { // --set would replace them
+	isOfUser := func(r file.Rule) bool { return !r.Generated }
+	if slices.ContainsFunc(s.Sides[0].Scenario.Parsed().Workload.Rules, isOfUser) { // --set would replace the user's rules
 		remedy = "If your jobs resume, add the rule {set: {checkpoint: {interval: 1h}}} to the list in workload.rules."
 	}
 	return &Test{Code: notice.LostFromStart, Clause: "if interrupted jobs resume from hourly checkpoints", Sets: hourly, Remedy: remedy}

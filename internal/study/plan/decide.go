@@ -404,7 +404,7 @@ func (s *steps) countNodes(p *Plan) {
 	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 		p.HeadroomQuotas = decided.result.HeadroomQuotas()
-		if purchase := decided.result.Purchase; purchase != nil && purchase.Cost != nil && p.OwnedWithHeadroom == nil { // it has today's kinds
+		if purchase := decided.result.Purchase; purchase != nil && purchase.Cost != nil && p.OwnedWithHeadroom == nil { // that purchase has only today's kinds of nodes
 			p.HeadroomCost = &Cost{Amount: *purchase.Cost, Currency: p.Currency}
 		}
 	}
