@@ -48,6 +48,7 @@ type Review struct {
 	FirstStage    int      // the nodes that may be bought before the others
 	MayWait       bool     // the advised row has nodes that the changes alone may spare
 	Savings       []string // sentences on what would spare some of the nodes
+	Declined      string   // a sentence on a cheaper purchase that is not recommended
 
 	Changes []Step // of the scheduler
 	Needs   []Step // the sizes for more demand

@@ -50,6 +50,9 @@ func (r Result) Fields() []Field {
 	if step := r.Ruling.BuyAfter; step != "" {
 		own = append(own, Field{Name: "buy_after", Text: func(Row) string { return string(step) }})
 	}
+	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Declined != "" }) {
+		own = append(own, Field{Name: "declined", Text: func(row Row) string { return string(row.Declined) }})
+	}
 
 	name := Field{Name: "name", Text: func(row Row) string { return row.Name }}
 	return slices.Concat([]Field{name}, r.axisFields(append(slices.Clip(own), name)), own)

@@ -130,7 +130,9 @@ func (s *summing) hangsOnOtherTarget() bool {
 	}
 
 	// Other settings alone may meet it. The rows of a sweep can also have less demand.
-	meetsWithFewer := func(row Row) bool { return !row.IsBase && row.Nodes < *s.ruling.Nodes && meets(row) }
+	meetsWithFewer := func(row Row) bool {
+		return !row.IsBase && row.Kind != DeclinedRow && row.Nodes < *s.ruling.Nodes && meets(row)
+	}
 	return s.buysNow() && s.ruling.Nodes != nil && !s.review.IsOfSweep && slices.ContainsFunc(s.Brief.Rows, meetsWithFewer)
 }
 

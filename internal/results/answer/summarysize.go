@@ -113,6 +113,9 @@ func (s *summing) ofSize() Summary {
 	case !s.buysNow():
 		sum.add(WhyPoint, s.reasonsToBuy()...)
 		sum.add(CostPoint, "Changing the settings needs no new nodes.", s.onPurchaseCost())
+	case s.review.Declined != "":
+		sum.add(WhyPoint, s.reasonsToBuy()...)
+		sum.add(CostPoint, cmp.Or(s.onPurchaseCost(), "No price was given for the nodes."), s.review.Declined)
 	default:
 		sum.add(WhyPoint, s.reasonsToBuy()...)
 		sum.add(CostPoint, s.onTotal(), cmp.Or(s.onPurchaseCost(), "No price was given for the nodes."))
@@ -295,7 +298,9 @@ func (s *summing) ofSchedule() Summary {
 	growth := fmt.Sprintf("The plan assumes that demand reaches %s times today's by the end of %s.", text.Number(last.Demand, 2), monthOf(last))
 	sum.add(WhyPoint, cmp.Or(s.onHangs(), s.onRise()), growth)
 	if total > 0 && last.AddedCost != nil {
-		sum.add(CostPoint, fmt.Sprintf("Once you have bought all of them, the new nodes cost %s a month.", s.money(*last.AddedCost)))
+		sum.add(CostPoint, fmt.Sprintf("Once you have bought all of them, the new nodes cost %s a month.", s.money(*last.AddedCost)), s.review.Declined)
+	} else {
+		sum.add(CostPoint, s.review.Declined)
 	}
 	sum.add(RiskPoint, s.risks(onSafer...)...)
 	first := s.preparations()

@@ -60,6 +60,7 @@ const (
 	NeededRow                        // the fewest nodes that meet the target
 	HeadroomRow                      // those with headroom for a busier month
 	PurchaseRow                      // the fewest nodes without the changes that a plan makes
+	DeclinedRow                      // meets the target for less than the recommended row, but has a Drawback
 	WhatIfRow                        // differs from today's cluster as the user has asked
 	OtherSchedulerRow                // a scheduler that the site does not run, and has not asked about
 )

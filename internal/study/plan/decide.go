@@ -408,4 +408,5 @@ func (s *steps) countNodes(p *Plan) {
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}
 	}
+	p.Declined = s.cheaperSetups(p)
 }

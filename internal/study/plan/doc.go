@@ -8,6 +8,7 @@
 //
 //   - stages.go offers a first stage of a purchase whose range is wide. It does so only for one kind of node without quotas or
 //     offers.
+//   - declined.go gives a row to each cheaper purchase whose changes the plan does not make.
 //   - margin.go says if a purchase answers only a narrow miss. That does not apply to an overload, a what-if
 //     or growing demand.
 //   - A log with many pending or abandoned jobs understates the demand. The high end of a range errs the

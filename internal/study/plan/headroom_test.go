@@ -6,15 +6,20 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Queue a needs ten nodes each morning, and queue b two each evening. With borrowing, ten nodes serve both.
@@ -63,4 +68,33 @@ func resultAsJSON(t *testing.T, p *Plan) string {
 		t.Fatal(err)
 	}
 	return string(text)
+}
+
+// On five nodes, one wide job runs beside the small ones. On six to eight, both run at once and shut those out.
+func TestAPlanWithoutASaferSizeSaysSoInPlaceOfItsRows(t *testing.T) {
+	site, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
+kind: Scenario
+cluster: {synthetic: {hosts: 4, gpus: 8}}
+policies: [backfill]
+workload:
+  jobs:
+  - {id: first, gpus: 24, duration: 10h}
+  - {id: second, gpus: 24, duration: 10h, submit: 1m}
+  - {id: small, count: 60, submit: 1h, submitEvery: 5m, gpus: 16, duration: 4m}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: site}, Policy: func(*scenario.Scenario) error { return nil },
+		Targets: []string{"p95<=30m"}, Headroom: 0.2, Forbid: levers.Names(), AcceptLoad: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	a := p.Answer()
+	if nodes := lists.Map(a.Result().Rows, func(row answer.Row) int { return row.Nodes }); !slices.Equal(nodes, []int{4, 5}) {
+		t.Errorf("the rows have %v nodes, want only today's 4 and the purchase of 5", nodes)
+	}
+	if !slices.ContainsFunc(a.Brief.Sentences, func(s answer.Sentence) bool { return s.Code == size.NoHeadroom }) || a.Doubts().Has(size.NoHeadroom) {
+		t.Errorf("the headline = %q and the caveats = %q, want the note %s only in the headline", p.Decision, a.Doubts().Strings(), size.NoHeadroom)
+	}
 }

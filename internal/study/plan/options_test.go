@@ -22,22 +22,6 @@ func TestARefusedChangeGivesItsReason(t *testing.T) {
 	}
 }
 
-func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
-	needing := func(nodes int) *sizing {
-		result := &size.PolicyResult{Today: &size.Today{Nodes: 12}, Choice: &size.Choice{}}
-		return &sizing{Outlook: size.Outlook{Point: &size.Point{}, Needed: nodes}, result: result}
-	}
-	s := &steps{harmful: &proposal{advice: &advise.Answer{Changes: []advise.Advice{{Name: "fair-share"}}}, sizing: needing(14)}}
-	p := &Plan{Nodes: Nodes{Today: 12}}
-	notes := s.harmfulNotes(p, needing(16))
-	if len(notes) != 1 || !strings.Contains(notes[0].Text, "fair-share setting, the target takes 2 more nodes") {
-		t.Error(notes)
-	}
-	if notes := s.harmfulNotes(p, needing(14)); notes != nil {
-		t.Error(notes)
-	}
-}
-
 func TestAChangeLeadsIfTheWaitOfTheTargetMatches(t *testing.T) {
 	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
 	for simulated, want := range map[float64]bool{9500: true, 3000: false} {

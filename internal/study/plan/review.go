@@ -38,6 +38,7 @@ func (p *Plan) review() answer.Review {
 	}
 
 	r.GrowsQuotas, r.SaferQuotas, r.MayWait, r.Savings = p.QuotasGrow, p.HeadroomQuotas.Clause(), p.TriesChangesFirst(), p.savingsInWords()
+	r.Declined = p.declinedOnSlide()
 	if p.After != nil {
 		r.Chance = p.Odds.Of(p.After.Nodes)
 	}
@@ -72,6 +73,7 @@ func (p *Plan) options() []answer.Row {
 		return nil
 	}
 	rows := lists.Map(p.sizeRows(p.withHeadroomRow(p.shownSizes())), func(row answer.SizeRow) answer.Row { return row.Row })
+	rows = lists.Filter(rows, func(row answer.Row) bool { return row.Kind != answer.DeclinedRow }) // a bar has no room for its reason
 	decides := slices.ContainsFunc(rows, func(row answer.Row) bool { return row.Advised })
 	kinds := []answer.RowKind{answer.WhatIfRow, answer.HeadroomRow, answer.PurchaseRow, answer.RecommendedRow}
 	if p.Offers.Help() { // the curve without the changes has only today's kinds of nodes, and the answer quotes an offer
@@ -100,17 +102,11 @@ func (p *Plan) options() []answer.Row {
 
 // savingsInWords says for which jobs a plan mainly buys its nodes, if those are few.
 func (p *Plan) savingsInWords() []string {
-	need := func(toBuy int) string {
-		if toBuy == 0 {
-			return "no new nodes"
-		}
-		return "only " + text.Count(toBuy, "new node")
-	}
 	switch class := p.SlowClass; {
 	case p.Burst != nil:
-		return []string{fmt.Sprintf("Without one burst of %s, you would need %s.", text.Count(p.Burst.Jobs, "job"), need(p.Burst.ToBuy))}
+		return []string{fmt.Sprintf("Without one burst of %s, you would need %s.", text.Count(p.Burst.Jobs, "job"), newNodes(p.Burst.ToBuy))}
 	case class != nil && !class.IsUnsized:
-		return []string{fmt.Sprintf("If %s need not meet the target, you need %s.", class.Name, need(class.ToBuy))}
+		return []string{fmt.Sprintf("If %s need not meet the target, you need %s.", class.Name, newNodes(class.ToBuy))}
 	}
 	return nil
 }

@@ -24,7 +24,9 @@ func (p *Plan) table() (answer.BriefTable, ranking.WaitReplays) {
 	case p.IsWhole:
 		return p.Opening.Table(), nil
 	case p.Mix != nil && p.Mix.Priced && !p.showsSizes():
-		return answer.TableOf(p.Mix.Table(p.Metric)), nil
+		table := answer.TableOf(p.Mix.Table(p.Metric))
+		p.addDeclinedMixes(&table)
+		return table, nil
 	case p.Mix == nil && p.Offers.Help():
 		return p.offersTable()
 	}
@@ -35,7 +37,7 @@ func (p *Plan) table() (answer.BriefTable, ranking.WaitReplays) {
 // showsSizes reports whether the plan has sizes, and no offer that helps.
 func (p *Plan) showsSizes() bool { return len(p.Sizes) > 0 && !p.Offers.Help() }
 
-// offersTable has the purchase, each offer alone, and more of today's nodes. Some offer must help.
+// offersTable has the purchase, each offer alone, more of today's nodes, and the declined setups. Some offer must help.
 func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 	const none = tableprint.None
 	g, replays := p.Offers.Table(p.Metric, p.Currency), p.Offers.Replays()
@@ -58,6 +60,9 @@ func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 		}
 		g.Rows, replays = append(g.Rows, rowOf("+"+p.increase(o), o.Nodes, o.Cost, wait)), append(replays, o.Replays)
 	}
+	for _, d := range p.Declined {
+		g.Rows, replays = append(g.Rows, rowOf(d.labelWithoutNodes(), d.Point.Nodes, d.Cost, d.Point.WaitText())), append(replays, d.Point.Replays)
+	}
 	return answer.TableOf(size.WithMarks(g, replays)), replays
 }
 
@@ -73,19 +78,25 @@ type shownSize struct {
 	cost       *Cost
 	isAdvised  bool
 	hasChanges bool
-	isApart    bool // it is on no curve of the plan, and so has no chance
+	isApart    bool      // it is on no curve of the plan
+	declined   *Declined // nil unless it is that setup
 }
 
 // differences names all in which some nodes, with or without the changes, differ from today. It is "" for today's cluster.
 func (p *Plan) differences(hasChanges bool, nodes int) string {
-	var changes []string
-	if p.WhatIf != nil {
-		changes = append(changes, answer.BaseLabel(true))
-	}
 	if hasChanges {
-		changes = append(changes, lists.Map(p.changesOfRows(), ranking.ChangeNoun)...)
+		return p.labelOf(p.changesOfRows(), nodes)
 	}
-	return answer.SizeLabel(changes, nodes-p.Nodes.Today)
+	return p.labelOf(nil, nodes)
+}
+
+// labelOf is differences for any changes.
+func (p *Plan) labelOf(changes []string, nodes int) string {
+	nouns := lists.Map(changes, ranking.ChangeNoun)
+	if p.WhatIf != nil {
+		nouns = slices.Insert(nouns, 0, answer.BaseLabel(true))
+	}
+	return answer.SizeLabel(nouns, nodes-p.Nodes.Today)
 }
 
 // changesOfRows has the names of all changes that the rows with changes make.
@@ -105,6 +116,7 @@ func (p *Plan) withoutChangesMark() string {
 }
 
 // shownSizes lists today's cluster, and then the sizes to choose from or else the fewest nodes with and without the changes.
+// The declined setups follow.
 func (p *Plan) shownSizes() (sizes []shownSize) {
 	if p.AsIs == nil {
 		return nil
@@ -184,6 +196,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		}
 		sizes = append(sizes, decided)
 	}
+	sizes = append(sizes, p.declinedSizes()...)
 
 	if after := p.AfterRemedy; after != nil {
 		point := Point{Nodes: after.Nodes, Simulated: &after.Wait, Shares: size.Split{Useful: after.Busy}, Replays: 1}
@@ -238,8 +251,11 @@ func (p *Plan) labelOfSize(nodes int) string {
 }
 
 // chanceOf returns none for a row that misses the target. A row with other settings than the decided ones has no size with headroom
-// to be measured against.
+// to be measured against. A row that lies on no curve has no chance, unless it is the least purchase of a declined setup.
 func (p *Plan) chanceOf(s shownSize) answer.Chance {
+	if p.Odds != nil && s.declined != nil && !s.declined.Owned.HasOffer() {
+		return (&answer.Odds{Fewest: s.Nodes, MayBeFewer: s.Nodes == p.Nodes.Today}).Of(s.Nodes)
+	}
 	if p.Odds == nil || s.isApart {
 		return answer.Chance{}
 	}
@@ -300,6 +316,9 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 		row.Policy, row.Held = p.Input.Policy, s.Held
 		if s.hasChanges {
 			row.Changes = advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
+		}
+		if s.declined != nil {
+			row.Changes, row.Declined = s.declined.Changes, s.declined.Because
 		}
 		row.AddedCost = s.costOver(sizes[0])
 		if row.IsBase = s.label == sizes[0].label; row.IsBase {
