@@ -40,6 +40,8 @@ type TeamUse struct {
 	GPUs  float64 `json:"gpus"`
 	// SubmittedGPUHours is the work of those jobs, whether they run or not. It leaves out the jobs that are carried in.
 	SubmittedGPUHours float64 `json:"submitted_gpu_hours"`
+	// LateShare is the part of the window before the first of those jobs. It is 0 under a tenth.
+	LateShare float64 `json:"late_share,omitempty"`
 }
 
 // CanBorrow reports whether the jobs of the queue may use more than its quota.
@@ -132,11 +134,16 @@ func usesOf(r *sim.Result, classes *slurmClasses) (uses []TeamUse) {
 		at, isKnown := positions[k]
 		if !isKnown {
 			at, positions[k] = len(uses), len(uses)
-			uses = append(uses, TeamUse{Team: k.team, Queue: r.Config.Queues[row.Queue].Name, Class: k.class})
+			uses = append(uses, TeamUse{Team: k.team, Queue: r.Config.Queues[row.Queue].Name, Class: k.class, LateShare: 1})
 		}
 
 		gpus := float64(row.GPUs) / topology.Milli
 		uses[at].GPUs += float64(gpus*keptShare(row)*runningWithin(window, row, r.End)) / float64(length)
+		late := float64(row.Submit-window.From) / float64(length)
+		if late < 0.1 {
+			late = 0
+		}
+		uses[at].LateShare = min(uses[at].LateShare, late)
 		if !row.Carried {
 			uses[at].SubmittedGPUHours += float64(gpus*float64(min(row.Work, length))) / hour
 			jobs++

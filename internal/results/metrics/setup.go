@@ -23,6 +23,8 @@ type Setup struct {
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
 	// BorrowsAnyGPU says that some queue is in a cohort, and that the policy lets it take any free GPU, unlike Kueue.
 	BorrowsAnyGPU bool `json:"borrows_any_gpu,omitempty"`
+	// LiftsQuotas says that the policy has been told not to take the quotas for limits, which is how its queues borrow.
+	LiftsQuotas bool `json:"lifts_quotas,omitempty"`
 	// LacksPoolFlavors says that the policy admits jobs by a quota that spans the pools of nodes which the log shows.
 	LacksPoolFlavors bool `json:"lacks_pool_flavors,omitempty"`
 	// IsToday marks the scheduler that the cluster is known to run, among several policies without steps.

@@ -27,7 +27,7 @@ type fit struct {
 	givesMore  bool               // some queue has a higher quota or may borrow more, or a limit of Slurm is higher
 }
 
-// A busyTeam has used a share of its quota on average.
+// A busyTeam has used a share of its quota on average, since its first job.
 type busyTeam struct {
 	name  string
 	share float64
@@ -170,7 +170,7 @@ func supplyOf(c *Candidate) supply {
 	s := supply{*c.Runs[0].Room, c.setup().BorrowsAnyGPU}
 	s.Quotas = lists.Filter(s.Quotas, func(q metrics.QuotaRoom) bool {
 		standsForCluster := q.GPUs >= s.GPUs && q.Cohort == ""
-		return !standsForCluster && !c.setup().IgnoresQuotas()
+		return !standsForCluster && !c.setup().IgnoresQuotas() && !c.setup().LiftsQuotas
 	})
 	if c.setup().IgnoresSlurmLimits() {
 		s.Limits = nil
@@ -268,11 +268,11 @@ func busyTeamsWithMore(was, is supply) (teams []busyTeam) {
 		var used, quota float64
 		for _, inQueue := range lists.GroupBy(uses, func(u metrics.TeamUse) string { return u.Queue }) {
 			if q := was.quotaOf(inQueue[0].Queue); q != nil && is.hasMoreThan(*q) {
-				used, quota = used+gpusOf(inQueue), quota+q.GPUs
+				used, quota = used+gpusSinceFirstJob(inQueue), quota+q.GPUs
 			}
 		}
 		for _, limit := range was.Limits {
-			if own := gpusOf(lists.Filter(uses, limit.Covers)); used <= busyShare*quota && own > busyShare*limit.GPUs && is.raises(limit) {
+			if own := gpusSinceFirstJob(lists.Filter(uses, limit.Covers)); used <= busyShare*quota && own > busyShare*limit.GPUs && is.raises(limit) {
 				used, quota = own, limit.GPUs
 			}
 		}
@@ -281,6 +281,15 @@ func busyTeamsWithMore(was, is supply) (teams []busyTeam) {
 		}
 	}
 	return teams
+}
+
+// gpusSinceFirstJob is gpusOf for a team that may have begun within the window. A short burst at its end shows no lasting use.
+func gpusSinceFirstJob(uses []metrics.TeamUse) float64 {
+	late := 0.75
+	for _, u := range uses {
+		late = min(late, u.LateShare)
+	}
+	return gpusOf(uses) / (1 - late)
 }
 
 // isShort reports whether a team's own quota is too small for its work. f may be nil.

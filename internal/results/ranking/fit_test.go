@@ -106,6 +106,17 @@ func TestABusyTeamMayFillWhatItGets(t *testing.T) {
 	}
 }
 
+func TestATeamThatBeganLateMayBeBusy(t *testing.T) {
+	for lateShare, want := range map[float64]int{0: 0, 0.5: 1} {
+		today := roomySite{gpus: 100, quotas: []float64{60, 40}, uses: []float64{27, 20}}.candidate()
+		today.Runs[0].Room.Uses[0].LateShare = lateShare
+		after := roomySite{gpus: 100, quotas: []float64{68, 32}, uses: []float64{27, 20}}.candidate()
+		if got := len(MayFillSentence(today, after)); got != want {
+			t.Errorf("a team that began after %g of the window gets %d sentences, want %d", lateShare, got, want)
+		}
+	}
+}
+
 func TestAResultWithoutItsRoomHasNoShare(t *testing.T) {
 	today := roomySite{gpus: 100, quotas: []float64{60, 40}, uses: []float64{50, 30}}.candidate()
 	after := roomySite{gpus: 100, quotas: []float64{10, 40}, uses: []float64{10, 30}}.candidate()
