@@ -16,11 +16,13 @@ func TestQuietQueuesShareWhatThePeaksLeave(t *testing.T) {
 	}
 }
 
-// The second job of b waits for the first, which has all 320 GPUs.
+// The second job of b waits for the first, which has all or nearly all of the 320 GPUs.
 func TestAPeakOfAllUsableGPUsIsNoEvidentQuota(t *testing.T) {
-	peaks := PeaksOf(daily(t, twoJobs(7200)+"%[1]d.5,0.1,320,0,b\n%[1]d.5,0.1,8,360,b\n", ""))
-	if want := []string{"a=8"}; peaks == nil || !slices.Equal(peaks.WaitedAt, want) {
-		t.Errorf("peaks = %+v, want waits at %v", peaks, want)
+	for _, gpus := range []string{"320", "312"} {
+		peaks := PeaksOf(daily(t, twoJobs(7200)+"%[1]d.5,0.1,"+gpus+",0,b\n%[1]d.5,0.1,8,360,b\n", ""))
+		if want := []string{"a=8"}; peaks == nil || !slices.Equal(peaks.WaitedAt, want) || peaks.Flag() != "a=8,b=320" {
+			t.Errorf("a peak of %s: peaks = %+v, want waits at %v, and the whole cluster for b", gpus, peaks, want)
+		}
 	}
 }
 
