@@ -44,6 +44,10 @@ func (r *reading) requireColumns() error {
 		return r.table.HeaderError(-1, "", "the format is not recognised: expected columns separated by "+
 			"commas, semicolons, tabs or pipes, or JSON, SWF, xlsx or Parquet")
 	}
+	if slices.ContainsFunc(r.header, beginsWithDate.MatchString) {
+		return r.table.HeaderError(-1, "", "the first row has dates, so the file seems to lack its header: add a first line that "+
+			"names the columns, or export the jobs with one, which sacct writes without -n")
+	}
 	if slices.ContainsFunc(r.header, tableread.IsNumber) && len(missing) == 3 {
 		return r.table.HeaderError(-1, "", "the first row has numbers: expected a header that names the columns, "+
 			"such as id,submit_seconds,duration_seconds,gpus")
@@ -63,3 +67,5 @@ func (r *reading) missingColumn(name string) error {
 var keyValueRecord = regexp.MustCompile(`(\w=\S* +\S*){3}`)
 
 var tresItem = regexp.MustCompile(`(^|[,|])(billing|cpu|gres/gpu)=\d`)
+
+var beginsWithDate = regexp.MustCompile(`^(\d{4}[-/]\d\d[-/]\d\d|\d\d?[./]\d\d?[./]\d{4})`)

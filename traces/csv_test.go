@@ -91,9 +91,9 @@ func paste(field string) string {
 
 func TestCSVHeaderErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"id,submit_seconds,duration_seconds,gpus,id\n": "t:1:41: id: the column is duplicated",
-		"id,submit_seconds,gpus\n":                     "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus" + paste("duration"),
-		"\nid,submit_seconds,duration_seconds\n":       "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds. If a column counts whole nodes, give pods=COLUMN,gpus_per_pod=GPUS_PER_NODE instead" + paste("gpus"),
+		"id,submit_seconds,duration_seconds,gpus,id\na,0,1,1,b\n": `t:1:41: id: the column is duplicated, with the values "a" and "b" in one row: remove or rename one of the two`,
+		"id,submit_seconds,gpus\n":                                "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus" + paste("duration"),
+		"\nid,submit_seconds,duration_seconds\n":                  "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds. If a column counts whole nodes, give pods=COLUMN,gpus_per_pod=GPUS_PER_NODE instead" + paste("gpus"),
 	} {
 		wantError(t, text, "csv", want)
 	}

@@ -92,7 +92,8 @@ func TestPhillyErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"timestamp,duration,num_gpu,cluster\n", "t:1:1: num_gpus: missing column: the header has timestamp, duration, num_gpu, cluster"},
 		{"timestamp,duration,num_gpus\n", "t:1:1: cluster: missing column: the header has timestamp, duration, num_gpus"},
-		{"timestamp,duration,num_gpus,cluster,duration\n", "t:1:37: duration: the column is duplicated"},
+		{"timestamp,duration,num_gpus,cluster,duration\n2017-10-09 07:01:55,66,1,vc,5\n",
+			`t:1:37: duration: the column is duplicated, with the values "66" and "5" in one row: remove or rename one of the two`},
 		{phillyHeader + good + "2017-10-09 07:01:55,66.0,1\n", "t:3:1: 3 fields: expected 5 as in the header"},
 		{phillyHeader + good + "2017-10-09 07:01:55,-66.0,1,66.0,vc\n", "t:3:21: duration: -66 is negative: expected 0 or more seconds"},
 		{phillyHeader + good + "2017-10-09 07:01:55,nan,1,66.0,vc\n", `t:3:21: duration: missing`},
