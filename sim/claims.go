@@ -188,7 +188,7 @@ func (jb *job) onlyGatedLeft() bool {
 
 func (e *Engine) whyQueued(j int32) Reason {
 	switch jb := &e.jobs[j]; {
-	case e.isSuspendedForQuota(j):
+	case e.isSuspendedForQuota(j), e.isHeldBackForUser(j):
 		return ReasonQuota
 	case jb.state == Backoff && jb.requeueAt > e.now:
 		e.claimsUntil = min(e.claimsUntil, jb.requeueAt)

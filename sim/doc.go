@@ -140,6 +140,7 @@
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     resourcequota.go refuses pods beyond the quota of a namespace, and retries.go creates them later.
+//     userlimits.go keeps each user within a limit of GPUs.
 //     restore.go places the jobs that are running at a warm start. jobpolicies.go applies their
 //     lifecycle policies, and maxtime.go a cap on their run times. speeds.go converts the work that a job has left
 //     when it gets another GPU model.

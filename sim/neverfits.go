@@ -43,6 +43,8 @@ func (e *Engine) whyNever(j int32) string {
 		return why
 	case !e.fitsEmpty(j):
 		return e.whyTooLarge(j)
+	case e.exceedsUserLimit(j):
+		return e.describeUserLimit(j)
 	case e.exceedsResourceQuota(j):
 		return "its pods together exceed the ResourceQuota of its queue " + e.quota.Name(jb.queue)
 	}

@@ -311,7 +311,7 @@ func (p *rentalPlan) askPolicy(e *Engine, a askedJob) {
 	case ReasonOrder:
 		jb.renter.mayRent = !a.isBehind || p.reserved
 	case ReasonQuota:
-		jb.renter.mayRent = e.quotaGrowsWithNodes(j)
+		jb.renter.mayRent = !e.tx.View.IsAtUserLimit(j) && e.quotaGrowsWithNodes(j)
 	default:
 		jb.renter.mayRent = true
 	}

@@ -155,6 +155,8 @@ func (e *Engine) whyStalled(j int32, effects *podsets.TermEffects) string {
 	switch reason, rule := e.refineReason(j, reason), e.diagnose(j); {
 	case reason == ReasonNone, reason == ReasonLatency, reason == ReasonBackoff:
 		return ""
+	case e.tx.View.IsAtUserLimit(j):
+		return "its user's other jobs leave too little of the limit"
 	case reason == ReasonInsufficient:
 		return "the nodes that are up have too little room"
 	case rule != "":

@@ -56,8 +56,9 @@ func (e *Engine) countStart(j int32) {
 	e.checkOverdue(q)
 }
 
+// checkStarvation passes over a job at its user's limit, which the jobs of other users are meant to overtake.
 func (e *Engine) checkStarvation(j int32) {
-	if jb := &e.jobs[j]; jb.firstStart < 0 && !jb.gone() {
+	if jb := &e.jobs[j]; jb.firstStart < 0 && !jb.gone() && !e.tx.View.IsAtUserLimit(j) {
 		e.starvation.overdue[jb.queue] = append(e.starvation.overdue[jb.queue], j)
 		e.checkOverdue(jb.queue)
 	}

@@ -15,7 +15,8 @@ const (
 	WaitNeverFits   = WaitCause(len(reasonNames))
 	WaitDeactivated = WaitNeverFits + 1
 	WaitLoop        = WaitDeactivated + 1 // the engine skips the rounds of its loop of evictions
-	NumWaitCauses   = WaitLoop + 1
+	WaitUserLimit   = WaitLoop + 1        // see View.IsAtUserLimit; the job may lack nodes too
+	NumWaitCauses   = WaitUserLimit + 1
 )
 
 // String returns the name of the cause, which for a Reason is that of the Reason.
@@ -29,6 +30,8 @@ func (c WaitCause) String() string {
 		return "deactivated"
 	case WaitLoop:
 		return "loop"
+	case WaitUserLimit:
+		return "user_limit"
 	}
 	return Reason(c).String()
 }
@@ -204,6 +207,9 @@ func (e *Engine) waitCause(j int32) WaitCause {
 	}
 	if e.standsStillInRest(j) {
 		return WaitLoop
+	}
+	if jb.state == Queued && !jb.neverFits && e.tx.View.IsAtUserLimit(j) {
+		return WaitUserLimit
 	}
 	switch reason := e.tx.View.Status(j).Reason; {
 	case reason == ReasonLatency && e.loops.isResting: // such as a preemptor that the loop never admits

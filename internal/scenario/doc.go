@@ -41,7 +41,7 @@
 //     name, speeds.go has their speeds, and modelflavors.go gives each a flavor.
 //   - Quotas: flavornodes.go and flavorlevels.go complete the flavors. modelquotas.go keeps a quota to its model,
 //     poolscohort.go and idlegpus.go make cohorts, and resourcequotas.go gives kube-scheduler the same limits.
-//     policyquotas.go says what another size does to those of Volcano and YuniKorn.
+//     policyquotas.go says what another size does to those of Volcano and YuniKorn. userlimits.go resolves the limits for users.
 //   - Capacity over time: events.go resolves the events, eventnodes.go finds their nodes, and calendar.go has those
 //     that the engine plans. service.go lets default quotas follow the nodes, failures.go reads the failures, and
 //     pastevents.go tests events against a log. earlierquotas.go replays the quotas from before today's.

@@ -29,7 +29,7 @@ var fieldGroups = []fieldGroup{
 	{"Jobs", "workload priorityClasses podDisruptionBudgets",
 		"`workload` takes the jobs from a log (`trace`), from a list (`jobs`) or from a made-up mix (`synthetic`).",
 		"workload:\n  jobs:\n  - {id: notebook, count: 2, gpus: 1, duration: 4h}\n  - {id: train, submit: 1m, pods: 8, gpusPerPod: 8, duration: 1h}\n"},
-	{"Queues and quotas", "queues cohorts flavors localQueues resourceQuotas modelFlavors modelQuotas admissionFairSharing resources manifests",
+	{"Queues and quotas", "queues cohorts flavors localQueues resourceQuotas modelFlavors modelQuotas userLimits admissionFairSharing resources manifests",
 		"These fields mirror the objects of [Kueue](../concepts/kueue.md). The other schedulers derive their own queues from them.",
 		"queues:\n- {name: research, cohort: lab, quota: {gpu: 64}}\n- {name: product, cohort: lab, quota: {gpu: 64}, preemption: {reclaimWithinCohort: Any}}\n" +
 			"workload: {jobs: [{id: train, queue: research, gpus: 16, duration: 2h}]}\n"},

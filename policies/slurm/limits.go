@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -117,6 +118,17 @@ func (a *admitter) addLimits(b *limitBuilder, requested int64) {
 	b.add("Assoc", &o.association.Limits, slurmsite.PerNode, nil)
 	b.addPartition()
 	a.addFurtherLimits(b, requested)
+}
+
+// KeepsUserLimits tells the engine that addUserLimit applies them.
+func (*admitter) KeepsUserLimits() {}
+
+// addUserLimit applies the scenario's userLimits, which hold beside the limits of any QOS.
+func (a *admitter) addUserLimit(o *option, user string) {
+	used := a.counter(counterKey{scope: slurmsite.PerUser, name: user})
+	most := hardware.SpecOf(a.view).UserLimits.Of(user) - o.amounts[slurmsite.GPU]
+	o.counters = append(o.counters, used)
+	o.checks = append(o.checks, check{&used.Amounts[slurmsite.GPU], most, reasonName("QOS", slurmsite.PerUser, slurmsite.GPU), nil})
 }
 
 type limitBuilder struct {

@@ -82,8 +82,11 @@ func (a *admitter) billing(r *run) float64 {
 	if o.partition.Unbilled {
 		return 0
 	}
-	w := o.partition.Billing
-	if w == (slurmsite.Weights{}) && len(o.partition.TypedBilling) == 0 {
+	w, byType := o.partition.Billing, o.partition.TypedBilling
+	if w == (slurmsite.Weights{}) && len(byType) == 0 {
+		w, byType = a.site.Priority.Billing, a.site.Priority.TypedBilling
+	}
+	if w == (slurmsite.Weights{}) && len(byType) == 0 {
 		w.CPU = 1
 	}
 	cpu := float64(w.CPU * share(o.amounts[slurmsite.CPU], topology.Milli))
@@ -91,7 +94,7 @@ func (a *admitter) billing(r *run) float64 {
 	gpu := float64(w.GPU * share(o.amounts[slurmsite.GPU], topology.Milli))
 	nodes := float64(w.Node * float64(o.amounts[slurmsite.Nodes]))
 	billing, largest := cpu+memory+gpu+nodes, max(cpu, memory, gpu, nodes)
-	for _, typed := range o.partition.TypedBilling {
+	for _, typed := range byType {
 		ofType := float64(typed.Weight * share(a.gpusOfType(r, typed.GPUType), topology.Milli))
 		billing, largest = billing+ofType, max(largest, ofType)
 	}

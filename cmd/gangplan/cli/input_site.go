@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/site"
 )
 
@@ -42,9 +40,6 @@ func (f *inputFlags) askForInput(cmd *cobra.Command, a *answer.Answer) {
 	if next := f.withSharedLimit(cmd, a); next != nil {
 		nextStep{"to try one limit on all jobs, which would explain the waits", next}.offerIn(a.Brief)
 	}
-	if next := f.withUserLimit(cmd, a); next != nil {
-		nextStep{"to replay the log with the limit for each user that it suggests", next}.offerIn(a.Brief)
-	}
 	if lacksQueues(a) {
 		withQueueColumn(cmd).offerIn(a.Brief)
 	}
@@ -62,25 +57,6 @@ func (f *inputFlags) withSharedLimit(cmd *cobra.Command, a *answer.Answer) []str
 		return nil
 	}
 	return again(cmd, "--quotas", check.SharedLimit)
-}
-
-// withUserLimit returns a backtest with the limit for each user that a log suggests. It is nil unless that limit is the main
-// cause of the waiting, and the replay lacks it.
-func (f *inputFlags) withUserLimit(cmd *cobra.Command, a *answer.Answer) []string {
-	cause := a.Brief.Check.Missed().Leading()
-	if cause == nil || !f.isLogAlone() || cmp.Or(f.quotas, "none") != "none" {
-		return nil
-	}
-	quotas := record.UserQuotas(cause.Evidence.Limit)
-	if quotas == "" {
-		return nil
-	}
-
-	more := []string{"--quotas", quotas}
-	if policy := namedPolicy(cmd); policy != "" {
-		more = append(more, "--policy", policy)
-	}
-	return nextOnSameInput(cmd, "backtest", more...)
 }
 
 // lacksQueues reports whether an answer is stopped because its log names no queues of its dump. Any other command would stop too.

@@ -109,14 +109,11 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	inRecordedLogs(t)
 	r := answerOf[backtest.Report](t, "backtest --trace user-limits.csv.gz --nodes 16x8 --out today")
-	if quotasIn(t, "today") != "" || r.UserLimit != 16 || r.Match != record.Poor {
+	if quotasIn(t, "today") != "" || r.UserLimit != 16 || r.Match != record.Good {
 		t.Errorf("%s match with %v, %v GPUs for each user", r.Match, r.Assumptions, r.UserLimit)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1h --vary nodes=12,16")
-	if f.Recommended != nil {
-		t.Errorf("recommended %v", f.Recommended)
-	}
-	wantHeadline(t, f.Sentences[:f.Headline], "miss the target, as the p95 wait was", "which alone exceeds the target", "at a limit of 16 GPUs (12 users)")
+	wantHeadline(t, f.Sentences[:f.Headline], "Raise the limit for each user from 16 to 48 GPUs, and buy no nodes.", "If the limit stays as it is, no tested size")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.

@@ -149,7 +149,7 @@ func leaveOutHarm(r *runResult, b *answer.Brief) {
 			return flag == "--set" && slices.Contains(fields, change[:max(0, strings.IndexAny(change, ".[="))])
 		})
 	}
-	chosen := setting("quota", "queues", "cohorts", "borrowing", "preemption", "maxTime", "restartTime")
+	chosen := setting("quota", "queues", "userLimit", "userLimits", "cohorts", "borrowing", "preemption", "maxTime", "restartTime")
 	if len(chosen) == 0 || len(setting("demand", "nodes", "scale", "workload", "outage", "events", "failures", "mtbf")) > 0 {
 		b.NextFor += " in this what-if"
 		return

@@ -32,6 +32,7 @@ const (
 	FactOtherQuotas     FactCode = "completed-quotas"
 	FactLowered         FactCode = "lowered-quotas"
 	FactQuotaSum        FactCode = "quotas-exceed-cluster"
+	FactUserLimits      FactCode = "inferred-user-limits"
 	FactStrictOrder     FactCode = "inferred-strict-order"
 	FactFairShare       FactCode = "inferred-fair-share"
 	FactBorrowing       FactCode = "inferred-borrowing"
@@ -84,6 +85,7 @@ const (
 	FactStandIn          FactCode = "stand-in"             // likewise, after the user has named a policy in its place
 	FactDefaultSettings  FactCode = "default-settings"     // the scheduler that the pods use, if the dump lacks its ConfigMap
 	FactUnknownQuotas    FactCode = "unknown-quotas"       // the names in --quotas that no job has, beside a value for all others or with a date
+	FactUnknownUsers     FactCode = "unknown-users"        // the users in --quotas who have no job
 	FactMisdatedQuotas   FactCode = "misdated-quotas"      // how the log contradicts the dates in --quotas
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
@@ -123,6 +125,7 @@ var factNotes = map[FactCode]Note{
 	FactOtherQuotas:  shown("the other queues have their peaks and share the GPUs that are left, as with --quotas " + quotedValue),
 	FactLowered:      shown(value),
 	FactQuotaSum:     shown("the inferred quotas add up to " + value),
+	FactUserLimits:   shown("each user's GPUs are limited to the peak at which users waited, as with --quotas " + quotedValue),
 	FactStrictOrder:  shown("the queues have StrictFIFO here, since the logged jobs started in order"),
 	FactFairShare:    shown("Slurm has fair share with equal shares here, since logged jobs passed those of other users"),
 	FactBorrowing:    shown("the queues borrow here, since the log's jobs ran above their quotas"),
@@ -188,6 +191,8 @@ var factNotes = map[FactCode]Note{
 		WithRemedy(". ", "Dump the cluster again before you act"),
 	FactUnknownQuotas: Warning("unknown-quotas", "--quotas names "+value+", but no job of the log has such a name").
 		WithRemedy(". ", "Check the spelling, because a quota under a wrong name does not apply to its team"),
+	FactUnknownUsers: Warning("unknown-users", "--quotas gives "+value+" a limit, but no job of the log has such a user").
+		WithRemedy(". ", "Check the spelling, because a limit under a wrong name does not apply to its user"),
 	FactMisdatedQuotas: Doubt("misdated-quotas", "your log contradicts the dates in --quotas: "+value).
 		WithRemedy(". ", "gangplan has used your dates, so check them"),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),

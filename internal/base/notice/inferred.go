@@ -16,6 +16,8 @@ type Inferred struct {
 	Lowered  string // a clause on the Quotas that seem to have fallen within the log
 	QuotaSum string // of today's Quotas, beside the GPUs of the cluster, if it exceeds those
 
+	UserLimits string // the entries of --quotas for users, of which the first is for all
+
 	Hosts       string // the kinds of node of --nodes hosts, whose fact comes with the nodes
 	UnusedHosts string // why the hosts of the jobs give no pools
 
@@ -51,6 +53,16 @@ func (i Inferred) EvidentQuotas() string {
 	return strings.Join(today, ",")
 }
 
+// UserLimit returns the GPUs that each user seems to be allowed, and the number of users who had more. gpus is "" without a limit.
+func (i Inferred) UserLimit() (gpus string, exceptions int) {
+	first, rest, hasMore := text.CutOutsideName(i.UserLimits, ",")
+	for ; hasMore; exceptions++ {
+		_, rest, hasMore = text.CutOutsideName(rest, ",")
+	}
+	_, gpus, _ = strings.Cut(first, "=")
+	return gpus, exceptions
+}
+
 // Facts returns what a scenario stores.
 func (i Inferred) Facts() (facts Facts) {
 	add := func(code FactCode, value string) {
@@ -76,6 +88,7 @@ func (i Inferred) Facts() (facts Facts) {
 	}
 	add(FactLowered, i.Lowered)
 	add(FactQuotaSum, i.QuotaSum)
+	add(FactUserLimits, i.UserLimits)
 	addIf(FactStrictOrder, i.StrictOrder)
 	addIf(FactFairShare, i.FairShare)
 	addIf(FactBorrowing, i.Borrowing)
@@ -100,6 +113,7 @@ func (fs Facts) Inferred() Inferred {
 		WaitedAt:    fs.valueOf(FactWaitedAt),
 		Lowered:     fs.valueOf(FactLowered),
 		QuotaSum:    fs.valueOf(FactQuotaSum),
+		UserLimits:  fs.valueOf(FactUserLimits),
 		StrictOrder: fs.Has(FactStrictOrder),
 		FairShare:   fs.Has(FactFairShare),
 		Borrowing:   fs.Has(FactBorrowing),

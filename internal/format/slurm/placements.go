@@ -84,8 +84,13 @@ func (p *Placements) Add(at Placement) {
 	*p.Records[at]++
 }
 
-// InTrace is the part of a traces.Trace that has its Placements. It has no exported member.
-type InTrace struct{ ofJobs Placements }
+// InTrace is the part of a traces.Trace that has its Placements and its Accounting. It has no exported member.
+type InTrace struct {
+	ofJobs  Placements
+	ofSlurm Accounting
+}
+
+func (t *InTrace) accounting() *Accounting { return &t.ofSlurm }
 
 func (t *InTrace) placements() *Placements { return &t.ofJobs }
 

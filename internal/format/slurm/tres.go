@@ -17,6 +17,7 @@ type TRES struct {
 	Memory            int64  // bytes
 	GPUType           string // "" unless all GPUs are of one named type
 	Shards            int64
+	Billing           int64    // what fair share charges for each second; 0 if unknown
 	Others            []string // the kinds of other resources that jobs wait for: gres/mps and license
 }
 
@@ -48,6 +49,10 @@ func ParseTRES(list string) (t TRES, err error) {
 			t.Nodes, ok = amount(value, 1, maxCount)
 		case name == "cpu":
 			t.CPUs, ok = amount(value, 1, maxCount)
+		case name == "billing":
+			if n, isAmount := amount(value, 1, maxBytes); isAmount { // no job needs it, so a bad one is no error
+				t.Billing = n
+			}
 		case name == "mem":
 			t.Memory, ok = amount(value, mebibyte, maxBytes)
 		}

@@ -10,8 +10,8 @@ import (
 
 // inferredSettings returns a clause for each setting that only the log shows. The hint of the last has the flags that overrule them.
 func inferredSettings(findings notice.Findings) (settings []Sentence) {
-	const inferNothing = "--infer=false"
-	subjects := map[string]string{"--nodes FILE": "Nodes", "--quotas": "Quotas", inferNothing: "Scheduler", "--packing=false": "Scheduler"}
+	const inferNothing, ofUsers = "--infer=false", "--quotas 'user:*=GPUS'"
+	subjects := map[string]string{"--nodes FILE": "Nodes", "--quotas": "Quotas", ofUsers: "Limits", inferNothing: "Scheduler", "--packing=false": "Scheduler"}
 	var flags []string
 	add := func(isShown bool, flag, format string, args ...any) {
 		if isShown {
@@ -30,6 +30,9 @@ func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	add(len(quotas) > 1, "--quotas", "the teams' GPU quotas seem to be %s", text.List(quotas))
 	add(shown.Lowered != "", "--quotas", "%s", shown.Lowered)
 	add(shown.QuotaSum != "", "--quotas", "all inferred quotas add up to %s", shown.QuotaSum)
+	limit, exceptions := shown.UserLimit()
+	add(limit != "" && exceptions == 0, ofUsers, "each user seems to have a limit of %s GPUs", limit)
+	add(exceptions > 0, ofUsers, "each user seems to have a limit of %s GPUs, apart from %s who had more", limit, text.Count(exceptions, "user"))
 	add(shown.Victims != "", inferNothing, "the scheduler seems to preempt the jobs of %s", shown.Victims)
 	add(shown.BeyondQuotas != "", inferNothing, "the jobs of %s seem to run on idle GPUs, outside the teams' quotas", shown.BeyondQuotas)
 	add(shown.StrictOrder, inferNothing, "the queues seem to use StrictFIFO, since the logged jobs started in order")

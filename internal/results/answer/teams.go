@@ -28,15 +28,9 @@ type Teams struct {
 	Caption string
 
 	// Missed has the teams that today's replay matches poorly, the largest first.
-	Missed []MissedTeam
+	Missed []metrics.MissedTeam
 
 	ofAll string // a sentence on all teams, if a screen shows only some
-}
-
-// A MissedTeam has the mean waits of a team in the log and in today's replay.
-type MissedTeam struct {
-	Team string
-	metrics.WaitPair
 }
 
 // A TeamChange has the figures of one team today and after a change, as means over the replays.
@@ -173,7 +167,7 @@ func (t *Teams) missedClauses() []string {
 	clauses := []string{fmt.Sprintf("the figures of %s are less sure, because its mean wait is %s in your log, and %s in the replay",
 		metrics.TeamsInWords(first.Team), tableprint.Rounded(first.RecordedSeconds), tableprint.Rounded(first.ReplaySeconds))}
 	if others := t.Missed[1:]; len(others) > 0 {
-		names := lists.Map(others, func(m MissedTeam) string { return text.OneLine(m.Team) })
+		names := lists.Map(others, func(m metrics.MissedTeam) string { return text.OneLine(m.Team) })
 		clauses = append(clauses, "the replay also misses the mean wait of "+text.Few(names, MostTeams))
 	}
 	return clauses

@@ -80,6 +80,12 @@ type RecordedBurst struct {
 	Limit *RaisedLimit `json:"limit,omitempty"` // for that user; nil unless a run shows that it clearly helps the others
 }
 
+// A SlurmReason is the value of sacct's column Reason whose jobs have most of the unexplained waiting.
+type SlurmReason struct {
+	Name  string  `json:"name"`
+	Share float64 `json:"share"` // that its jobs have of all waiting
+}
+
 // HeldJobs describes those that waited while GPUs were free.
 type HeldJobs struct {
 	Job         string  `json:"job"` // the ID of the one that waited longest so
@@ -95,6 +101,7 @@ type HeldJobs struct {
 	// UnsearchedTeams counts the teams of a log that has too many for a search of their quotas. It is 0 for any other log.
 	UnsearchedTeams int `json:"unsearched_teams,omitempty"`
 
+	Reason    *SlurmReason `json:"slurm_reason,omitempty"`
 	Lifted    *LiftedLimit `json:"lifted_limit,omitempty"`
 	Few       *FewJobs     `json:"few_jobs,omitempty"`
 	SlowStart *SlowStart   `json:"slow_start,omitempty"`

@@ -26,6 +26,7 @@
 //     wholequota.go says whether no quota limits anything. room.go has the GPUs that each team uses and may use,
 //     and slurmroom.go the limits of Slurm among them.
 //   - Facts about a log, which the studies fill in: log.go names it, logcheck.go sets the replay against its waits,
+//     missedteams.go finds the teams that it misses,
 //     and neverrun.go has the jobs that the replay cannot run. cause.go, recordedcause.go and causedetail.go say why
 //     its jobs waited. logend.go cuts the replay's waits where a log with waiting jobs ends.
 //   - Facts about a comparison: setup.go has those that decide whether it is fair, steps.go the rows of the steps,

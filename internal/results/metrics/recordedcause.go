@@ -19,11 +19,12 @@ const (
 
 // RecordedWaiting sums up the audit of a log. Shares are of all waiting, and the rest is of unclear cause.
 type RecordedWaiting struct {
-	NodesShare float64       `json:"nodes_share"`
-	QuotaShare float64       `json:"quota_share,omitempty"` // at the quotas that the replay has
-	OtherShare float64       `json:"other_share"`           // at limits, in outages or while GPUs were free, which no replay has
-	OtherCause RecordedCause `json:"other_cause"`           // the largest of those
-	CauseShare float64       `json:"cause_share,omitempty"` // of OtherCause
+	NodesShare     float64       `json:"nodes_share"`
+	QuotaShare     float64       `json:"quota_share,omitempty"`      // at the quotas that the replay has
+	UserLimitShare float64       `json:"user_limit_share,omitempty"` // at the limits for users that the replay has
+	OtherShare     float64       `json:"other_share"`                // at limits, in outages or while GPUs were free, which no replay has
+	OtherCause     RecordedCause `json:"other_cause"`                // the largest of those
+	CauseShare     float64       `json:"cause_share,omitempty"`      // of OtherCause
 
 	Causes      []Cause `json:"causes,omitzero"` // read them through Named
 	Unexplained *Cause  `json:"unexplained,omitempty"`
@@ -32,8 +33,9 @@ type RecordedWaiting struct {
 	// ReplayP95Seconds is the wait without any such cause. It is nil if unknown.
 	ReplayP95Seconds *float64 `json:"replay_p95_seconds,omitempty"`
 
-	InOrder bool   `json:"in_order,omitempty"` // hardly any job started before an earlier one
-	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs mainly waited at quotas that the replay lacks
+	InOrder    bool   `json:"in_order,omitempty"`    // hardly any job started before an earlier one
+	LacksUsers bool   `json:"lacks_users,omitempty"` // no job names one, so nobody has looked for their limits
+	Peaks      *Peaks `json:"peaks,omitempty"`       // nil unless the jobs mainly waited at quotas that the replay lacks
 }
 
 // Peaks are the most GPUs that each group of a log has used. A group that did not wait there also has a share of the GPUs
@@ -71,7 +73,7 @@ func (w *RecordedWaiting) Named() []Cause {
 	return w.Causes
 }
 
-// Leading returns the largest cause if it has more of the waiting than nodes have, and than stated quotas. Otherwise it
+// Leading returns the largest cause if it has more of the waiting than nodes have, and than stated quotas or limits. Otherwise it
 // is nil. w may be nil.
 func (w *RecordedWaiting) Leading() *Cause {
 	named := w.Named()
@@ -97,13 +99,24 @@ func (w *RecordedWaiting) LeadingOrRest() *Cause {
 	return rest
 }
 
-func (w *RecordedWaiting) leads(c *Cause) bool { return c.Share > max(w.NodesShare, w.QuotaShare) }
+func (w *RecordedWaiting) leads(c *Cause) bool {
+	return c.Share > max(w.NodesShare, w.QuotaShare, w.UserLimitShare)
+}
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }
 
 // IsAtStatedQuotas reports whether over half of the waiting was at those that the replay has. w may be nil.
 func (w *RecordedWaiting) IsAtStatedQuotas() bool { return w != nil && w.QuotaShare > 0.5 }
+
+// IsAtUserLimit reports whether the limits for users that the replay has caused a fifth of the waiting, and more than nodes or quotas.
+// w may be nil.
+func (w *RecordedWaiting) IsAtUserLimit() bool {
+	return w != nil && w.UserLimitShare >= 0.2 && w.UserLimitShare > max(w.NodesShare, w.QuotaShare)
+}
+
+// AtUserLimit follows "of the waiting was", for the UserLimitShare.
+const AtUserLimit = "at the limit for each user"
 
 // ProtectingLimit returns the limit of Detail if one user mainly waits at it, and the replay without it has a clearly
 // longer p95 wait than the others had. Otherwise it is nil.

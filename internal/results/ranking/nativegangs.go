@@ -28,7 +28,7 @@ func changesOfNativeRow(r *metrics.Recommendation) []string {
 
 // besideNativeGangs names the other changes of the setup with native gangs.
 func besideNativeGangs(n *metrics.NativeGangs) []string {
-	words := map[string]string{"packing": "packing", metrics.QuotasChange: "higher quotas"}
+	words := map[string]string{"packing": "packing", metrics.QuotasChange: "higher quotas", metrics.UserLimitsChange: "higher user limits"}
 	others := lists.Filter(n.Changes, func(change string) bool { return words[change] != "" })
 	return lists.Map(others, func(change string) string { return words[change] })
 }

@@ -105,24 +105,6 @@ func submittedBy(team string, c *Candidate) (gpuHours float64) {
 	return gpuHours
 }
 
-// missedTeams returns the teams whose mean wait in today's replay is far from that in the log. On made-up sites, about half of
-// the changes of such teams were wrong, against a quarter elsewhere. check may be nil.
-func missedTeams(today *Candidate, check *metrics.LogCheck) (missed []answer.MissedTeam) {
-	const mostFactor, slackSeconds = 1.6, 600 // the slack keeps waits of a few minutes from counting
-	if check == nil {
-		return nil
-	}
-	teams := teamsIn(today)
-	for _, name := range teams.names {
-		recorded, isLogged := check.MeanByTeam[name]
-		replayed := teams.means[name].MeanWait
-		if isLogged && replayed != nil && max(recorded, *replayed)+slackSeconds > mostFactor*(min(recorded, *replayed)+slackSeconds) {
-			missed = append(missed, answer.MissedTeam{Team: name, WaitPair: metrics.WaitPair{RecordedSeconds: recorded, ReplaySeconds: *replayed}})
-		}
-	}
-	return missed
-}
-
 var outcomeIfLower = map[Side]answer.TeamOutcome{A: answer.Loses, B: answer.Gains, Neither: answer.IsLevel}
 
 // furtherJobs rounds a difference of means away from zero, since a job that one replay strands is a loss too.

@@ -192,7 +192,7 @@ func TestTheTeamsThatAReplayMisses(t *testing.T) {
 	today := measuredAs("gang", 0, nil)
 	today.Runs[0].Teams = []metrics.Team{{Name: "close", MeanWait: new(4000.0)}, {Name: "far", MeanWait: new(9000.0)}, {Name: "short", MeanWait: new(200.0)}}
 	check := &metrics.LogCheck{LogHistory: metrics.LogHistory{MeanByTeam: map[string]float64{"close": 3000, "far": 3000, "short": 10}}}
-	if got := missedTeams(&today, check); len(got) != 1 || got[0].Team != "far" {
+	if got := check.MissedTeams(MeanTeams(&today)); len(got) != 1 || got[0].Team != "far" {
 		t.Errorf("missed teams = %+v, want only far", got)
 	}
 }

@@ -24,6 +24,7 @@ var Meanings = map[string]string{
 	"preemption":   "its victims are terminating",
 	"insufficient": "too few GPUs are free",
 	"quota":        "its queue lacks quota",
+	"user_limit":   "it would take its user beyond the limit of GPUs",
 	"shape":        "its pods do not fit on the nodes that have room",
 	"topology":     "no topology domain has room for it",
 	"starting":     "its pods are bound and not all ready",
@@ -68,6 +69,8 @@ func Of(v sim.View, j int32, status sim.JobStatus, at int64) Reason {
 		}
 	case v.NeverFits(j):
 		r.Name = "never_fits"
+	case v.IsAtUserLimit(j):
+		r.Name = sim.WaitUserLimit.String()
 	}
 	return r
 }

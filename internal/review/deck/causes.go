@@ -24,6 +24,8 @@ func (r Result) causes() *Slide {
 		switch parts[0].Share {
 		case check.Waiting.QuotaShare:
 			s.Words = "A job waits at a quota when its team already has all the GPUs that it may have, even while other GPUs are free."
+		case check.Waiting.UserLimitShare:
+			s.Words = "A job waits at that limit when its user already has all the GPUs that one user may have, even while other GPUs are free."
 		case check.Waiting.NodesShare:
 			s.Words = "A job waits for lack of nodes when too few GPUs are free for it, or for the jobs ahead of it."
 		}

@@ -45,6 +45,7 @@ var waitPhrases = map[string]string{
 	"deactivated":  "while it was deactivated",
 	"dependency":   "for another job",
 	"begin_time":   "for its begin time",
+	"user_limit":   "at its user's limit",
 	"array_limit":  "at the limit of its job array",
 }
 

@@ -143,7 +143,7 @@ func causeLayers(p *plan.Plan) (layers []figure.Layer, layerOf []int) {
 	namesNoCause := p.Unexplained != nil && len(p.Causes) == 0
 	for i, part := range p.Waiting.Parts() {
 		layers, layerOf = append(layers, figure.Layer{Name: part.Words, Color: causeColors[i]}), append(layerOf, i)
-		isExplained := i == nodes || i == limits && p.QuotaShare > 0
+		isExplained := i == nodes || i == limits && p.QuotaShare+p.UserLimitShare > 0
 		if namesNoCause && !isExplained {
 			layerOf[i] = unclear
 		}

@@ -25,7 +25,7 @@
 // Begin with file.go and workload.go, which have most of the format.
 //
 //   - Further parts of it: queues.go, modelquotas.go, tiers.go, slurm.go, events.go, outage.go, failures.go, rented.go,
-//     offers.go, record.go, seen.go, servicequotas.go and fabricfile.go.
+//     offers.go, record.go, seen.go, servicequotas.go, userlimits.go and fabricfile.go.
 //   - Single values: units.go, values.go, moment.go, runtime.go, shape.go and policyname.go.
 //   - Reading: parse.go and document.go read a file, decode.go applies the strict rules, and schema.go and errors.go word
 //     what is wrong.

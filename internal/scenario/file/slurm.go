@@ -40,7 +40,7 @@ func (f *File) DescribesSlurm() bool {
 	rules.Preemption = SlurmPreemption{Type: rules.Preemption.Type, Mode: rules.Preemption.Mode}
 	infersFairShare := f.Facts.Has(notice.FactFairShare)
 	if infersFairShare {
-		rules.Priority.WeightFairShare, rules.Priority.WeightAge = 0, 0
+		rules.Priority.WeightFairShare, rules.Priority.WeightAge, rules.Priority.BillingWeights = 0, 0, SlurmWeights{}
 	}
 	hasNoRules := reflect.ValueOf(rules).IsZero() && (infersFairShare || f.Slurm.Preemption != SlurmPreemption{})
 	isOfLog := Or(f.Workload.Logged, Logged{}).PolicyFromFlag
@@ -93,6 +93,8 @@ type SlurmPriority struct {
 	WeightPartition uint32       `yaml:"weightPartition"` // the weight of the partition's priorityJobFactor
 	WeightQOS       uint32       `yaml:"weightQOS"`       // the weight of the priority of the job's QOS
 	WeightTRES      SlurmWeights `yaml:"weightTRES"`      // of the job's share of each resource of its partition
+
+	BillingWeights SlurmWeights `yaml:"billingWeights" json:",omitzero"` // for each partition without its own; default: 1 for each CPU
 
 	FavorSmall    bool      `yaml:"favorSmall"`          // weightJobSize favours small jobs instead of large jobs
 	MaxTRES       bool      `yaml:"maxTRES"`             // billing is the largest weighted resource, not their sum
@@ -157,7 +159,7 @@ type SlurmPartition struct {
 
 	PreemptMode    string       `yaml:"preemptMode"`               // under partition_prio; one of cluster, requeue, cancel, off
 	GraceTime      Duration     `yaml:"graceTime"`                 // for which a victim runs on, under partition_prio
-	BillingWeights SlurmWeights `yaml:"billingWeights"`            // for fair share; default: 1 for each CPU
+	BillingWeights SlurmWeights `yaml:"billingWeights"`            // for fair share; default: those of priority
 	Unbilled       bool         `yaml:"unbilled" json:",omitzero"` // its jobs add no usage, as if all weights were 0
 }
 

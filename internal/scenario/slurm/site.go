@@ -76,6 +76,7 @@ func (s *siteResolver) priority() {
 	to.Partition = int64(given.WeightPartition)
 	to.QOS = int64(given.WeightQOS)
 	to.TRES, to.GPUTypes = weightsOf(&given.WeightTRES)
+	to.Billing, to.TypedBilling = s.billing(decode.At("slurm", "priority"), &given.BillingWeights)
 	to.FavorSmall = given.FavorSmall
 	to.MaxTRES = given.MaxTRES
 	to.MaxAge = cmp.Or(int64(given.MaxAge), to.MaxAge)
@@ -194,12 +195,17 @@ func (s *siteResolver) partition(p decode.Path, given *file.SlurmPartition) slur
 	if partition.QOS != slurmsite.None {
 		partition.ExemptTime = (*int64)(s.given.QOS[partition.QOS].PreemptExemptTime)
 	}
-	partition.Billing, partition.TypedBilling = weightsOf(&given.BillingWeights)
-	w := partition.Billing
-	if min(w.CPU, w.Memory, w.Node, w.GPU) < 0 || slices.ContainsFunc(partition.TypedBilling, func(t slurmsite.TypeWeight) bool { return t.Weight < 0 }) {
+	partition.Billing, partition.TypedBilling = s.billing(p, &given.BillingWeights)
+	return partition
+}
+
+// billing resolves the billingWeights of what is at a path.
+func (s *siteResolver) billing(p decode.Path, given *file.SlurmWeights) (slurmsite.Weights, []slurmsite.TypeWeight) {
+	w, byType := weightsOf(given)
+	if min(w.CPU, w.Memory, w.Node, w.GPU) < 0 || slices.ContainsFunc(byType, func(t slurmsite.TypeWeight) bool { return t.Weight < 0 }) {
 		s.report.Fail(p.To("billingWeights"), "expected no negative weight")
 	}
-	return partition
+	return w, byType
 }
 
 func weightsOf(given *file.SlurmWeights) (w slurmsite.Weights, byType []slurmsite.TypeWeight) {

@@ -368,7 +368,7 @@ slurm:
     bfWindow: 7d, bfResolution: 5m, bfMaxJobTest: 1000, bfMaxJobUser: 20, bfMaxJobPart: 300, bfMaxJobStart: 50, maxSwitchWait: 1h,
     nodeChoice: fullest}
   priority: {weightAge: 1000, weightAssoc: 10, weightFairShare: 10000, weightJobSize: 500, weightPartition: 100, weightQOS: 5000,
-    weightTRES: {gpu: 2000}, favorSmall: true, maxTRES: true, maxAge: 14d, decayHalfLife: 3d, calcPeriod: 1m, calcOffset: 20s}
+    weightTRES: {gpu: 2000}, billingWeights: {gpu: 10}, favorSmall: true, maxTRES: true, maxAge: 14d, decayHalfLife: 3d, calcPeriod: 1m, calcOffset: 20s}
   preemption: {type: qos, mode: requeue, exemptTime: 5m, requeueDelay: 12s, jobRequeue: true, youngestFirst: true}
   topology: {plugin: tree, within: rack, blockSizes: [4]}
   partitions:
@@ -504,6 +504,12 @@ mtbf: 50d
 mttr: 4h
 checkpoint: 1h
 borrowing: true
+---
+# A limit for each user, with two exceptions.
+cluster: {nodes: [{name: a, count: 4, gpus: 8}]}
+userLimits: {gpu: 8, atLeast: {ann: 16}, atMost: {bo: 4}}
+scale: {raiseUserLimit: 12}
+workload: {jobs: [{id: j, user: ann, gpus: 8, duration: 1h}]}
 ---
 # Racks of NVL72 in a list of nodes that name no GPU.
 cluster:

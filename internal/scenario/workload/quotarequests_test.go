@@ -3,6 +3,7 @@ package workload
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/userlimit"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -26,7 +27,7 @@ func TestANamespaceOrQueueIsNoUser(t *testing.T) {
 		{Tenant: "a", RecordedQueue: "a"}:    "",
 		{Tenant: "a", Queue: "a", User: "u"}: "u",
 	} {
-		if got := UserOf(job); got != want {
+		if got := userlimit.UserOf(job); got != want {
 			t.Errorf("%+v: %q, want %q", job, got, want)
 		}
 	}

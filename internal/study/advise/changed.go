@@ -18,6 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // stepCandidates has the candidates that make each row of a comparison in steps. Kueue places a job in one rack only if
@@ -107,33 +108,46 @@ func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) 
 }
 
 // ChangesFlag returns the value of --changes that repeats a recommendation. A stored run has no file that could state how far
-// the quotas rise, so that change carries its factor, as in quotas=1.5.
+// the limits rise, so those changes carry their values, as in quotas=1.5 for a factor, and user-limits=12 for GPUs.
 func ChangesFlag(r *metrics.Recommendation) string {
 	changes := slices.Clone(r.Changes)
 	if at := slices.Index(changes, metrics.QuotasChange); at >= 0 && r.RaiseQuotas != 0 {
 		changes[at] = fmt.Sprintf("%s=%g", metrics.QuotasChange, r.RaiseQuotas)
 	}
+	if at := slices.Index(changes, metrics.UserLimitsChange); at >= 0 && r.RaiseUserLimit != 0 {
+		changes[at] = fmt.Sprintf("%s=%g", metrics.UserLimitsChange, r.RaiseUserLimit)
+	}
 	return strings.Join(changes, ",")
 }
 
-// parseChanges reads the parts of ChangesFlag. factor is 0 unless one states it.
-func parseChanges(parts []string) (changes []string, factor float64, err error) {
+// parseChanges reads the parts of ChangesFlag. factor and userGPUs are 0 unless a part states them.
+func parseChanges(parts []string) (changes []string, factor, userGPUs float64, err error) {
 	for _, part := range parts {
 		if stated, hasFactor := strings.CutPrefix(part, metrics.QuotasChange+"="); hasFactor {
 			factor, err = strconv.ParseFloat(stated, 64)
 			if err != nil || !(factor > 1) {
-				return nil, 0, fmt.Errorf("--changes %q: expected a factor above 1, as in %s=1.5", part, metrics.QuotasChange)
+				return nil, 0, 0, fmt.Errorf("--changes %q: expected a factor above 1, as in %s=1.5", part, metrics.QuotasChange)
 			}
 			part = metrics.QuotasChange
 		}
+		if stated, hasGPUs := strings.CutPrefix(part, metrics.UserLimitsChange+"="); hasGPUs {
+			userGPUs, err = strconv.ParseFloat(stated, 64)
+			if err != nil || !(userGPUs > 0 && userGPUs <= 1e9) {
+				return nil, 0, 0, fmt.Errorf("--changes %q: expected a number of GPUs, as in %s=12", part, metrics.UserLimitsChange)
+			}
+			part = metrics.UserLimitsChange
+		}
 		changes = append(changes, part)
 	}
-	return changes, factor, levers.CheckNames("--changes", changes)
+	return changes, factor, userGPUs, levers.CheckNames("--changes", changes)
 }
 
 // With returns a scenario of one policy after the parts of a ChangesFlag. It warns of those that do not apply to it.
 func With(ctx context.Context, s *scenario.Scenario, parts []string) (*scenario.Scenario, error) {
-	changes, factor, err := parseChanges(parts)
+	changes, factor, userGPUs, err := parseChanges(parts)
+	if err == nil && userGPUs != 0 {
+		s, err = record.ScenarioWith(s, file.RaiseUserLimitPath, strconv.FormatFloat(userGPUs, 'f', -1, 64))
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -184,7 +198,7 @@ var nouns = map[string]string{
 	"backfill-window":    "a longer backfill window",
 	FairShare:            "the other setting of fair share",
 	metrics.QuotasChange: "raised quotas",
-	"user-limits":        "doubled limits of users",
+	"user-limits":        "higher limits for users",
 	"timeout":            "a shorter timeout",
 	"longer-timeout":     "a longer timeout",
 }

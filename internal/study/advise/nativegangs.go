@@ -18,7 +18,9 @@ func (s *search) withNativeGangs(ctx context.Context, beside []string) (*option,
 	if s.today.Today().Policy != s.today.Policy().Label {
 		return nil, nil
 	}
-	kept := lists.Filter(beside, func(lever string) bool { return lever == levers.Packing || lever == metrics.QuotasChange })
+	kept := lists.Filter(beside, func(lever string) bool {
+		return slices.Contains([]string{levers.Packing, metrics.QuotasChange, metrics.UserLimitsChange}, lever)
+	})
 	native := s.optionOf(append(kept, levers.NativeGangs))
 	if !native.has(levers.NativeGangs) {
 		return nil, nil

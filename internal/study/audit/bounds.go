@@ -53,14 +53,18 @@ func (s *sweep) findBounds() {
 		leastOfUser.jobs = slices.Sorted(slices.Values(lists.Map(users, func(g *group) int64 { return g.peak.jobs })))[at]
 	}
 
-	// However many users exceed a peak, they do not refute a limit at which far more were held.
-	s.commonLimit = commonLimitOf(users)
+	// However many users exceed a peak, they do not refute a limit that far more have reached.
+	s.commonLimit = commonLimitOf(users, s.lastingPeak)
 	leastOfUser.gpus, leastOfUser.jobs = cmp.Or(s.commonLimit.gpus, leastOfUser.gpus), cmp.Or(s.commonLimit.jobs, leastOfUser.jobs)
 
+	keepsToCommon := s.keepsTo(func(*group) int64 { return s.commonLimit.gpus })
 	for _, g := range s.groups {
 		var least usage
 		if g.kind == metrics.OfUser {
 			least = leastOfUser
+			if keepsToCommon(g) {
+				g.ceiling, g.stated = min(g.ceiling, s.commonLimit.gpus), min(g.stated, s.commonLimit.gpus)
+			}
 			g.adoptCommonLimit(s.commonLimit)
 		}
 		if g.limitsGPUs && g.peak.gpus >= least.gpus {

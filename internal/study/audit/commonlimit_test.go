@@ -69,3 +69,30 @@ func TestWeakEvidenceShowsNoCommonLimit(t *testing.T) {
 		}
 	}
 }
+
+// Two users wait at 8 GPUs. Six more reach that peak once without waiting, and one other has more.
+func TestACountOfUsersShowsTheCommonLimit(t *testing.T) {
+	log := logOfCrowds(crowd{1, 8, 1}, crowd{1, 4, 2}, crowd{1, 6, 4})
+	for user := range 6 {
+		name := fmt.Sprint("quiet", user)
+		log.Jobs = append(log.Jobs, jobOf(name, 4, 0, 0, 1), jobOf(name, 4, 0, 0, 1))
+	}
+	if _, s := divide(log); s.commonLimit != (usage{gpus: 8000}) {
+		t.Errorf("the common limit is %+v, want 8 GPUs", s.commonLimit)
+	}
+}
+
+func TestAShortJobBesideALimitDoesNotHideIt(t *testing.T) {
+	log := logOfCrowds(crowd{4, 8, 1}, crowd{4, 4, 2})
+	log.Jobs = append(log.Jobs, jobOf("u0-0", 1, 0.5, 0.5, 1))
+	if cause := Of(log).Cause(metrics.CauseLimit); cause == nil || cause.Share < 0.99 {
+		t.Errorf("cause = %+v, want all waiting at the limit", cause)
+	}
+
+	for i := range log.Jobs {
+		log.Jobs[i].UserLimit = 8000
+	}
+	if a := Of(log); a.UserLimitShare < 0.99 || len(a.Causes) > 0 {
+		t.Errorf("%.2f of the waiting is at the stated limit, beside the causes %v, want all of it", a.UserLimitShare, a.Causes)
+	}
+}

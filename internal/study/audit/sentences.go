@@ -39,16 +39,18 @@ func (s Summary) Recorded() *metrics.RecordedWaiting {
 	}
 
 	w := &metrics.RecordedWaiting{
-		NodesShare:  s.Waiting.Nodes,
-		QuotaShare:  s.QuotaShare,
-		Causes:      s.Causes,
-		Unexplained: s.Unexplained,
-		Detail:      s.Detail,
-		InOrder:     s.InOrder && !s.StatesOrder,
+		NodesShare:     s.Waiting.Nodes,
+		QuotaShare:     s.QuotaShare,
+		UserLimitShare: s.UserLimitShare,
+		Causes:         s.Causes,
+		Unexplained:    s.Unexplained,
+		Detail:         s.Detail,
+		InOrder:        s.InOrder && !s.StatesOrder,
+		LacksUsers:     s.LacksUsers,
 	}
 
 	// The backlog of outages counts with them, unless they are too small to be named.
-	limits := max(0, s.Waiting.Limits-s.QuotaShare)
+	limits := max(0, s.Waiting.Limits-s.QuotaShare-s.UserLimitShare)
 	outages := s.Waiting.Outages
 	if s.Causes == nil || slices.ContainsFunc(s.Causes, func(c metrics.Cause) bool { return c.Kind == metrics.CauseOutage }) {
 		outages += s.BacklogShare
@@ -105,7 +107,7 @@ func (s Summary) SharesOfWholeLog() string {
 
 func (s Summary) parts() []Part {
 	w := s.Recorded()
-	parts := []Part{{"for lack of nodes", w.NodesShare}, {"at quotas", w.QuotaShare}}
+	parts := []Part{{"for lack of nodes", w.NodesShare}, {"at quotas", w.QuotaShare}, {metrics.AtUserLimit, w.UserLimitShare}}
 	if s.InOrder {
 		parts[0].Words += " or behind a job that lacked them"
 	}

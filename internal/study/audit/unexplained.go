@@ -2,6 +2,7 @@ package audit
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 
@@ -24,9 +25,30 @@ func (q *inquiry) unexplained() *metrics.Cause {
 	held := q.sweep.longestHeld()
 	held.Few = q.fewJobsWith(seconds)
 	held.Passed = q.countPassed()
+	held.Reason = q.mainReason(seconds)
 	held.UnsearchedTeams = q.log.UnsearchedTeams
 	evidence := q.withWaits(metrics.CauseDetail{Held: held}, rest)
 	return new(metrics.NewCause(metrics.Unexplained, min(1, lists.Sum(seconds)/q.all), evidence))
+}
+
+// mainReason returns the one of Slurm's reasons whose jobs have most of some seconds, which are given for each job. It returns nil if
+// they have under a tenth.
+func (q *inquiry) mainReason(seconds []float64) *metrics.SlurmReason {
+	open, waited := map[string]float64{}, map[string]float64{}
+	for i, j := range q.jobs {
+		if j.Reason != "" {
+			open[j.Reason] += seconds[i]
+			waited[j.Reason] += q.waits[i].sum()
+		}
+	}
+	if len(open) == 0 {
+		return nil
+	}
+	name := slices.MaxFunc(slices.Sorted(maps.Keys(open)), func(a, b string) int { return cmp.Compare(open[a], open[b]) })
+	if 10*open[name] < lists.Sum(seconds) {
+		return nil
+	}
+	return &metrics.SlurmReason{Name: name, Share: waited[name] / q.all}
 }
 
 // fewJobsWith returns the fewest jobs that have two thirds of some seconds, which are given for each job. It returns nil if

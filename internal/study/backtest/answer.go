@@ -73,7 +73,10 @@ func (r *Report) brief() *answer.Brief {
 		waits.Rows = append(waits.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 	}
 	b.Table = answer.TableOf(waits)
-	legend := []string{"The table has the last " + r.countJobs(r.Scored) + " of the log. gangplan inferred its settings only from the earlier jobs, so these are a fair test."}
+	legend := []string{"The table has the last " + r.countJobs(r.Scored) + " of the log."}
+	if !r.StatesLimits {
+		legend[0] += " gangplan inferred its settings only from the earlier jobs, so these are a fair test."
+	}
 	if c := r.Check; c != nil { // run grades by this figure
 		wait, recorded, replayed := c.Figures()
 		legend = append(legend, fmt.Sprintf("For all jobs, the %s is %s in your log, and %s in the replay.", wait, tableprint.Rounded(recorded), tableprint.Rounded(replayed)))

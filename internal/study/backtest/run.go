@@ -168,6 +168,7 @@ func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error 
 	if err != nil {
 		return fmt.Errorf("backtest: %w", err)
 	}
+	v.report.StatesLimits = statesLimits(v.scenario)
 	v.firstError = errorBefore(outcomes[0].Result, cut)
 	if len(v.scenario.Config.Cluster.Models) > 1 {
 		v.report.ModelLoads = outcomes[0].Measure().ModelLoads
@@ -275,4 +276,11 @@ func (r *Report) correction() *file.Correction {
 		c.Factors[row.Size] = factors
 	}
 	return c
+}
+
+// statesLimits reports whether a scenario has quotas or limits for users that gangplan has not inferred.
+func statesLimits(s *scenario.Scenario) bool {
+	f := s.Parsed()
+	inferred := f.Facts.Inferred()
+	return f.Queues != nil && record.HasRealLimits(s) && inferred.Quotas == "" || f.UserLimits != nil && inferred.UserLimits == ""
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/userlimit"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -104,7 +104,7 @@ func habitsOf(c *sim.Config) (all []*habit) {
 	byUser := map[string]*habit{}
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		user := workload.UserOf(&job)
+		user := userlimit.UserOf(&job)
 		if user == "" || job.Carried {
 			continue
 		}

@@ -80,15 +80,16 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	return newReference(s, waits)
 }
 
-// slopeOf returns nil unless the p96 of some waits is over three times their p94, after the Slack. A few jobs more or less that
-// wait then change the p95 several times over. Under 500 waits, a percentile is too few jobs to tell.
+// slopeOf returns nil unless the p95 of some waits falls among the few jobs that waited at all. A few jobs more or less that wait then
+// change it several times over. Under 500 waits, a percentile is too few jobs to tell.
 func slopeOf(waits []float64) *metrics.Slope {
-	const steep, fewestWaits = 3, 500
+	const minute, mostWaiting, fewestWaits = 60, 0.15, 500
 	if len(waits) < fewestWaits {
 		return nil
 	}
-	slope := &metrics.Slope{P94Seconds: Statistic("p94", waits), P96Seconds: Statistic("p96", waits)}
-	if slope.P96Seconds+Slack <= steep*(slope.P94Seconds+Slack) {
+	waiting := float64(len(lists.Filter(waits, func(wait float64) bool { return wait > minute }))) / float64(len(waits))
+	slope := &metrics.Slope{WaitingShare: waiting, P94Seconds: Statistic("p94", waits), P96Seconds: Statistic("p96", waits)}
+	if waiting > mostWaiting || slope.P96Seconds <= 2*Slack { // a wait that short decides no match
 		return nil
 	}
 	return slope

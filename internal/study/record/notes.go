@@ -91,7 +91,8 @@ func LimitsOf(s *scenario.Scenario) (Limits, notice.List) {
 		return LimitsGuessed, notice.List{n}
 	}
 	g, names := groupsOf(s)
-	if s.StatesLimits() || len(s.Record.Changes) > 0 || len(names) == 0 {
+	statesUserLimits := s.Parsed().UserLimits != nil && !s.Parsed().Facts.Has(notice.FactUserLimits) // whoever states those would state any quotas too
+	if s.StatesLimits() || statesUserLimits || len(s.Record.Changes) > 0 || len(names) == 0 {
 		return "", nil
 	}
 	n := notice.Doubt(notice.QueuesPooled, "The log names %s (%s), and you have not given their limits, so they share one pool here. "+

@@ -18,7 +18,7 @@ import (
 func MayBeInPlace(changes []string) bool {
 	for _, change := range changes {
 		for name := range strings.SplitSeq(change, " + ") {
-			if slices.Contains([]string{"borrowing", metrics.QuotasChange, "user-limits"}, name) {
+			if slices.Contains([]string{"borrowing", metrics.QuotasChange, metrics.UserLimitsChange}, name) {
 				return false
 			}
 		}

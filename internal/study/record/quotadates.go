@@ -27,9 +27,6 @@ func (p *Proposal) history(rows quotaRows, s *scenario.Scenario) (pairs []string
 	var contradictions []string
 	for _, own := range rows.byName() {
 		name, last := own[0].Name, own[len(own)-1]
-		if p.kind == "user" {
-			name = strings.TrimPrefix(name, userPrefix)
-		}
 		switch {
 		case last.from == 0:
 			continue

@@ -9,42 +9,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableread"
-	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// This file has the names in --quotas that are no single queue or team: * for all others, and user:NAME.
+// This file has the name in --quotas that stands for all other teams, and checks the names that no job has.
 
-const (
-	allOthers  = "*"
-	userPrefix = "user:"
-)
-
-// UserQuotas returns the value of --quotas that replays a limit of GPUs for each user, with its exceptions. It is "" for any other
-// limit, and for one that may only be a chain of jobs or the throttle of an array. l may be nil.
-func UserQuotas(l *metrics.RecordedLimit) string {
-	if l == nil || l.Kind != metrics.OfUser || l.GPUs == 0 || l.Jobs == 1 || l.OfArrays {
-		return ""
-	}
-	pairs := []string{Quota{userPrefix + allOthers, l.GPUs}.pair()}
-	for _, e := range l.Exceptions {
-		pairs = append(pairs, Quota{userPrefix + e.Name, e.GPUs}.pair())
-	}
-	return strings.Join(pairs, ",")
-}
-
-// ofUsers returns some quotas without their prefix, or nil unless all are those of users. Queues of the log that have such
-// names win.
-func ofUsers(quotas []Quota, s *scenario.Scenario) []Quota {
-	lacksPrefix := func(q Quota) bool { return !strings.HasPrefix(q.Name, userPrefix) }
-	if _, queues := groupsNamedIn(quotas, s); queues != nil || len(quotas) == 0 || slices.ContainsFunc(quotas, lacksPrefix) {
-		return nil
-	}
-	return lists.Map(quotas, func(q Quota) Quota {
-		q.Name = strings.TrimPrefix(q.Name, userPrefix)
-		return q
-	})
-}
+const allOthers = "*"
 
 func hasAllOthers(quotas []Quota) bool {
 	return slices.ContainsFunc(quotas, func(q Quota) bool { return q.Name == allOthers })
@@ -75,36 +44,34 @@ func (p *Proposal) checkUnknownNames(rows quotaRows) (notice.Facts, error) {
 	coversAll := hasAllOthers(rows.today())
 	isDated := map[string]bool{}
 	for _, row := range lists.Filter(rows, quotaRow.isDated) {
-		isDated[strings.TrimPrefix(row.Name, userPrefix)] = true
+		isDated[row.Name] = true
 	}
 
-	var doubted []string
-	for _, q := range p.namedGroups() {
-		if slices.Contains(p.groups, q.Name) {
-			continue
-		}
-		isAlike := func(logged string) bool {
-			return strings.EqualFold(tableread.Composed(logged), tableread.Composed(q.Name))
-		}
-		if at := slices.IndexFunc(p.groups, isAlike); at >= 0 {
-			return nil, fmt.Errorf("--quotas: %q differs from the log's %s %q only in letter case or Unicode form: expected the name as the log writes it",
-				q.Name, p.kind, p.groups[at])
-		}
-		if coversAll || isDated[q.Name] {
-			doubted = append(doubted, q.Name)
-		}
+	unknown, err := p.unknownAmong(lists.Map(p.namedGroups(), func(q Quota) string { return q.Name }))
+	if err != nil {
+		return nil, err
 	}
-	if doubted == nil {
+	doubted := lists.Filter(unknown, func(name string) bool { return coversAll || isDated[name] })
+	if len(doubted) == 0 {
 		return nil, nil
 	}
 	return notice.Facts{{Code: notice.FactUnknownQuotas, Value: text.Few(doubted, 5)}}, nil
 }
 
-// checkOneKind returns an error if some quotas limit users and others limit teams. Queues of the log may have names such as user:ann.
-func checkOneKind(quotas []Quota, s *scenario.Scenario) error {
-	ofUser := lists.Filter(quotas, func(q Quota) bool { return strings.HasPrefix(q.Name, userPrefix) })
-	if _, queues := groupsNamedIn(ofUser, s); ofUser == nil || queues != nil || len(ofUser) == len(quotas) {
-		return nil
+// unknownAmong returns the names that no job has. It fails if one differs from a logged name only in its case.
+func (p *Proposal) unknownAmong(names []string) (unknown []string, err error) {
+	for _, name := range names {
+		if slices.Contains(p.groups, name) {
+			continue
+		}
+		isAlike := func(logged string) bool {
+			return strings.EqualFold(tableread.Composed(logged), tableread.Composed(name))
+		}
+		if at := slices.IndexFunc(p.groups, isAlike); at >= 0 {
+			return nil, fmt.Errorf("--quotas: %q differs from the log's %s %q only in letter case or Unicode form: expected the name as the log writes it",
+				name, p.kind, p.groups[at])
+		}
+		unknown = append(unknown, name)
 	}
-	return fmt.Errorf("--quotas: %s limits users, and other entries limit teams: expected one kind of limit, or a dump of Slurm for both", ofUser[0].Name)
+	return unknown, nil
 }

@@ -7,14 +7,12 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/topology"
 )
 
-func TestQuotasForAllOthersAndForUsers(t *testing.T) {
+func TestQuotasForAllOthers(t *testing.T) {
 	const rows = "0,60,1,a,ann\n0,60,1,b,bo\n0,60,1,c,bo\n"
-	limit := &metrics.RecordedLimit{Kind: metrics.OfUser, GPUs: 8, Exceptions: []metrics.Exception{{Name: "bo", GPUs: 24}}}
 	for _, column := range []string{"team", "queue"} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_seconds,duration_seconds,gpus,"+column+",user\n"+rows), 0o600); err != nil {
@@ -29,9 +27,7 @@ func TestQuotasForAllOthersAndForUsers(t *testing.T) {
 			{"a=24,*=8", map[string]int64{"a": 24, "b": 8, "c": 8}, false},
 			{"*=8", map[string]int64{"a": 8, "b": 8, "c": 8}, false},
 			{"a=24,bb=16,*=8", map[string]int64{"a": 24, "b": 8, "c": 8}, true},
-			{UserQuotas(limit), map[string]int64{"a": 8, "b": 24, "c": 24}, false},
 			{"a=24", nil, false},
-			{"user:ann=8", nil, false},
 		} {
 			e := logIn(t, dir, "jobs.csv", "policies: [backfill]\n")
 			if err := StateQuotas(e, c.given); (err != nil) != (c.want == nil) {
@@ -53,11 +49,5 @@ func TestQuotasForAllOthersAndForUsers(t *testing.T) {
 				t.Errorf("%s by %s: quotas = %v and unknown names = %v, want %v and %v", c.given, column, got, hasUnknown, c.want, c.hasUnknown)
 			}
 		}
-	}
-}
-
-func TestAChainOfJobsGetsNoUserQuotas(t *testing.T) {
-	if got := UserQuotas(&metrics.RecordedLimit{Kind: metrics.OfUser, GPUs: 2, Jobs: 1}); got != "" {
-		t.Errorf("quotas = %q, want none", got)
 	}
 }

@@ -88,8 +88,7 @@ func TestNamesThatNoJobHas(t *testing.T) {
 		"*=48,lmm=24":                {isNamed: true},
 		known + ",LLM=24@2d":         {refusal: "letter case"},
 		known + ",re\u0301seau=4@2d": {refusal: "Unicode form"},
-		known + ",user:*=8":          {refusal: "one kind"},
-		"*=48,user:*=8":              {refusal: "one kind"},
+		known + ",user:*=8":          {},
 		"lmm=24":                     {refusal: "llm"},
 	} {
 		e := logIn(t, filepath.Dir(log), "jobs.csv", "policies: [backfill]\n")

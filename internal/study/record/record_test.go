@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -158,6 +159,10 @@ func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
 		effect := &ranking.Effect{Before: ranking.EffectSide{P95WaitSeconds: new(3600.0)}, After: ranking.EffectSide{P95WaitSeconds: &c.after}}
 		if got := w.CorrectedEffect(effect); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
+		}
+		effect.Shortfalls = []answer.Shortfall{{Of: answer.OfTeam, Name: "a", Share: 0.5}}
+		if got := w.CorrectedEffect(effect); got != "" {
+			t.Errorf("got %q for work that no longer fits, want nothing", got)
 		}
 	}
 }

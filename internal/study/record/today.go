@@ -203,10 +203,11 @@ func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 }
 
 // CorrectedEffect is a clause that adds the p95 wait's rise in an effect to the recorded wait. It is "" unless today's replay
-// misses that wait, and the change does not shorten it. w may be nil.
+// misses that wait, and the change does not shorten it. It is also "" if work no longer fits, since the users would then submit less.
+// w may be nil.
 func (w *WhatIf) CorrectedEffect(e *ranking.Effect) string {
 	isOfRecordedCluster := w != nil && w.recorded != nil && len(w.advised) == 0 && !e.HasQuotasOfPools()
-	if !isOfRecordedCluster || e.Before.P95WaitSeconds == nil || e.After.P95WaitSeconds == nil {
+	if !isOfRecordedCluster || e.Shortfalls != nil || e.Before.P95WaitSeconds == nil || e.After.P95WaitSeconds == nil {
 		return ""
 	}
 

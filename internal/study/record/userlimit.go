@@ -4,10 +4,10 @@ import (
 	"context"
 	"math"
 
+	"github.com/gangplan/gangplan/internal/model/userlimit"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -16,9 +16,9 @@ import (
 var limitFactors = []float64{1.5, 2, 3}
 
 // TryHigherLimit looks for a better value of the GPU limit that causes a log's p95 wait, but protects the other users.
-// It sets Raised of that limit if it finds one. label is today's policy, and waiting may be nil. The error is that of a run.
+// That is for a limit which the replay lacks. It sets Raised of that limit if it finds one. label is today's policy, and waiting may be nil. The error is that of a run.
 func TryHigherLimit(ctx context.Context, s *scenario.Scenario, label string, waiting *metrics.RecordedWaiting) error {
-	if waiting == nil || s.StatesLimits() {
+	if waiting == nil || s.StatesLimits() || s.Parsed().UserLimits != nil {
 		return nil
 	}
 	limit := waiting.ProtectingLimit()
@@ -69,7 +69,7 @@ func FindBurst(ctx context.Context, s *scenario.Scenario, label string) (burst *
 		return burst, nil
 	}
 
-	if !s.StatesLimits() {
+	if !s.StatesLimits() && s.Parsed().UserLimits == nil {
 		burst.Limit, err = limitForBurst(ctx, s, label, burst)
 	}
 	othersWaitLittle := burst.OthersP95Seconds <= min(LongWait, a.P95()/3)
@@ -102,16 +102,16 @@ func limitForBurst(ctx context.Context, s *scenario.Scenario, label string, burs
 	return nil, nil
 }
 
-// runWithLimit gives each of some users a queue with a quota, and returns the simulated waits. The others are all but the
-// first user. The result is nil if the scenario cannot have such queues.
+// runWithLimit gives each of some users a limit, and returns the simulated waits. The others are all but the first user. The result
+// is nil if some job then never starts, or there are no others.
 func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users []string, gpus float64) (*metrics.RaisedLimit, error) {
-	p := Proposal{grouping: byUser(s), groups: users, hasOthers: true}
+	limits := file.UserLimits{AtMost: map[string]file.Milli{}}
 	for _, user := range users {
-		p.Quotas = append(p.Quotas, Quota{user, gpus})
+		limits.AtMost[user] = file.Milli(milliOf(gpus))
 	}
-	limited, invalid := ScenarioWith(s, p.settings(s.Parsed())...)
-	if invalid != nil { // a user's name may be no name of a queue
-		return nil, nil
+	limited, err := ScenarioWith(s, "userLimits", file.Block(limits))
+	if err != nil {
+		return nil, err
 	}
 	if err := limited.Select([]string{label}); err != nil {
 		return nil, err
@@ -127,7 +127,7 @@ func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users
 			return nil, nil
 		}
 		all = append(all, job.simulated)
-		if workload.UserOf(limited.Config.Template(job.job)) != users[0] {
+		if userlimit.UserOf(limited.Config.Template(job.job)) != users[0] {
 			others = append(others, job.simulated)
 		}
 	}
@@ -135,13 +135,4 @@ func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users
 		return nil, nil
 	}
 	return &metrics.RaisedLimit{GPUs: gpus, P95Seconds: Statistic("p95", all), OthersP95Seconds: Statistic("p95", others)}, nil
-}
-
-// byUser groups jobs as workload.UserOf does, which takes the tenant in a log without users.
-func byUser(s *scenario.Scenario) grouping {
-	g := grouping{kind: "user", of: workload.UserOf, selector: byAccount.selector}
-	if namesUsers(s) {
-		g.selector = func(name string) file.JobSelector { return file.JobSelector{User: name} }
-	}
-	return g
 }

@@ -2,6 +2,7 @@ package site
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -44,10 +45,16 @@ func hasSeveralQOS(s *scenario.Scenario) bool {
 	return len(names) > 1
 }
 
-// setFairShare gives all teams the same share, which weighs ten times as much as a job's age.
+// setFairShare gives all teams the same share, which weighs ten times as much as a job's age. It charges the jobs as the log does.
 func (c *cluster) setFairShare() error {
 	if !c.facts.Shown.FairShare {
 		return nil
 	}
-	return c.set("slurm.priority", "{weightFairShare: 100000, weightAge: 10000}")
+	priority := "weightFairShare: 100000, weightAge: 10000"
+	if c.log != nil {
+		if cpu, gpu := c.log.Accounting().BillingWeights(); cpu+gpu > 0 {
+			priority += fmt.Sprintf(", billingWeights: {cpu: %g, gpu: %g}", cpu, gpu)
+		}
+	}
+	return c.set("slurm.priority", "{"+priority+"}")
 }

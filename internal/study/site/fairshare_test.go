@@ -3,6 +3,7 @@ package site
 import (
 	"fmt"
 	"testing"
+	"time"
 )
 
 // logOfTwoUsers has jobs of the whole cluster and of one hour. Each day a heavy user submits six, and then a light user submits
@@ -43,6 +44,27 @@ func TestSlurmGetsTheFairShareThatItsLogShows(t *testing.T) {
 		if c.want && s.Base.DescribesSlurm() {
 			t.Errorf("%s: the scenario passes for one with the site's rules and limits", c.name)
 		}
+	}
+}
+
+// The heavy user asks for so few CPUs that a charge for those would put her first.
+func TestTheFairShareChargesAsTheLogDoes(t *testing.T) {
+	at := func(hours float64) string {
+		return time.Date(2026, 3, 2, 0, 0, 0, 0, time.UTC).Add(time.Duration(hours * float64(time.Hour))).Format("2006-01-02T15:04:05")
+	}
+	log := "JobID|User|Account|State|Submit|Start|End|AllocTRES\n"
+	for day := range 10 {
+		for job := range 7 {
+			user, submit, cpus, start := "ann", float64(24*day), 4, float64(24*day+job)
+			if job == 1 {
+				user, submit, cpus = "bo", submit+0.5, 64
+			}
+			log += fmt.Sprintf("%d|%s|%[2]s|COMPLETED|%s|%s|%s|billing=320,cpu=%d,gres/gpu=32,node=4\n", 7*day+job+1, user, at(submit), at(start), at(start+1), cpus)
+		}
+	}
+	s := settle(t.Context(), t, log, Options{Policy: "slurm"})
+	if !s.Shown.FairShare || s.Base.Slurm.Priority.BillingWeights.GPU != 10 || s.Base.DescribesSlurm() {
+		t.Errorf("fair share is shown = %t with the rules %+v, want a charge of 10 for each GPU", s.Shown.FairShare, s.Base.Slurm)
 	}
 }
 

@@ -27,7 +27,9 @@ func (r *reading) withNamedManifests(ctx context.Context, stated Facts) (Facts, 
 		return stated, nil
 	}
 
-	today, err := expanded.settle(ctx, statedFacts(r.Options, expanded.log))
+	facts := statedFacts(r.Options, expanded.log)
+	facts.StatedQuotas, facts.StatedUserLimits = stated.StatedQuotas, stated.StatedUserLimits
+	today, err := expanded.settle(ctx, facts)
 	if err != nil {
 		return stated, err
 	}

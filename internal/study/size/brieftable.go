@@ -98,7 +98,9 @@ func (f *PolicyResult) labelOf(q *Question, p markedPoint) string {
 	if q.isWhatIf() {
 		changes = append(changes, answer.BaseLabel(true))
 	}
-	if p.isRaised {
+	if p.isRaised && f.raisesUserLimit() {
+		changes = append(changes, f.Choice.UserLimit.Value()+" GPUs for each user")
+	} else if p.isRaised {
 		changes = append(changes, "raised quotas")
 	}
 	name := cmp.Or(answer.SizeLabel(changes, p.Nodes()-f.Today.Nodes), answer.BaseLabel(false))

@@ -28,6 +28,7 @@
 //     outlook.go sums them up for a plan. queues.go chooses the quotas to raise. backlog.go shortens the backlog of a
 //     larger cluster, and newcluster.go and services.go size a new one.
 //   - Owned GPUs without a quota: raise.go puts them before a purchase, and raiseneed.go finds how many the targets need.
+//     userlimit.go does the same for a higher limit for each user.
 //   - Which hardware: hardware.go begins that search. catalogue.go, supply.go and kinds.go say what can be bought,
 //     and choose.go searches the candidates of candidate.go in the ranges of box.go. offers.go compares the offers,
 //     with the speeds of published.go, and headroom.go adds a margin to them. mix.go and poolflavors.go weigh

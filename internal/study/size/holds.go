@@ -54,7 +54,8 @@ func (a *Answer) Test(ctx context.Context, setting Setting, more ...holds.Test) 
 	}
 	d.subject.Changes = setting.Changes
 	if f.raisesFirst() {
-		d.subject.Changes = append(slices.Clip(setting.Changes), metrics.QuotasChange)
+		change, _ := f.firstRaise()
+		d.subject.Changes = append(slices.Clip(setting.Changes), change)
 	}
 
 	points := []*Point{decided}

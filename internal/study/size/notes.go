@@ -80,7 +80,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.unfitNotes(q), f.preemptionFailureNotes(q), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.AlternativeNotes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.userLimitNotes(q), f.feedbackNotes(q), f.AlternativeNotes(),
 		f.misfitNotes(q), f.outlierNotes(q),
 		f.purchaseNotes(q), f.logNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.monotoneNotes(q),
 		f.addedJobNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))

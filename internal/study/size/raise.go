@@ -14,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// useOwnedGPUs makes higher quotas the choice if they save nodes. Otherwise it keeps their gap for a caveat on the purchase. asked is
+// useOwnedGPUs makes a higher limit for each user, or else higher quotas, the choice if they save nodes. Otherwise it keeps their gap for a caveat on the purchase. asked is
 // the question that buy began with.
 func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	needsNodes := f.Today != nil && !f.Today.suffices() && !asked.rents && asked.doubts == nil
@@ -28,8 +28,11 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 
 	f.gap = quotagap.Of(today)
 	hasOwnChanges := asked.ForPlan // a plan weighs the raise among those
-	if f.gap == nil || f.gap.Raises == nil || hasOwnChanges || f.Refusal != nil || answer.RestLeads(s.logCheck) {
+	if hasOwnChanges || f.Refusal != nil || answer.RestLeads(s.logCheck) {
 		return nil
+	}
+	if isChosen, err := s.raiseUserLimit(asked, f, today); err != nil || isChosen || f.gap == nil || f.gap.Raises == nil {
+		return err
 	}
 
 	factor, err := neededRaise(today, func(pairs []string) (*Point, error) {
@@ -98,15 +101,28 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (
 
 func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }
 
-// raisesFirst reports whether the choice begins with higher quotas on today's GPUs.
+// raisesFirst reports whether the choice begins with higher quotas, or a higher limit for each user, on today's GPUs.
 func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.raise != nil }
+
+// firstRaise returns the name of the change with which a result raisesFirst, and its imperative clause.
+func (f *PolicyResult) firstRaise() (change, action string) {
+	if f.raisesUserLimit() {
+		return metrics.UserLimitsChange, f.Choice.UserLimit.Action()
+	}
+	return metrics.QuotasChange, quotagap.RaiseAction(f.gap)
+}
 
 // raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
 func (f *PolicyResult) raiseSentences(q *Question) conclusion {
 	c := conclusion{headline: append(f.action(q), f.outcome(q, f.Choice.point).Sentences(answer.Figures)...)}
-	c.also = []string{"If the GPUs without a quota are kept for others, no tested size meets the target."}
+	ofNoSize, ofSize := "If the GPUs without a quota are kept for others, no tested size meets the target.",
+		"If the GPUs without a quota are kept for others, the target takes %s."
+	if f.raisesUserLimit() {
+		ofNoSize, ofSize = "If the limit stays as it is, no tested size meets the target.", "If the limit stays as it is, the target takes %s."
+	}
+	c.also = []string{ofNoSize}
 	if f.sufficient != nil {
-		c.also[0] = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
+		c.also[0] = fmt.Sprintf(ofSize, text.Count(f.sufficient.Nodes(), "node"))
 	}
 	if f.unraised != nil && f.unraised.Quotas != nil {
 		c.also[0] += " " + f.unraised.QuotaSentence()

@@ -70,15 +70,15 @@ func onlyPolicy(s *scenario.Scenario) []string {
 	return []string{"policies", file.Block([]file.Policy{s.Policies[0].Entry()}), "today", "null"}
 }
 
-// RaiseForTargets returns the pairs for record.Sets that make a raise of the quotas go as far as some targets need, under one policy
-// of an evaluator's scenario. They are nil if the usual raise stays. seeds are as in Estimator.Of.
-func RaiseForTargets(ctx context.Context, e *study.Evaluator, label string, terms Terms, seeds []uint64) ([]string, error) {
+// RaiseForTargets returns the pairs for record.Sets that make a raise of the quotas, and one of the limit for each user, go as far as
+// some targets need, under one policy of an evaluator's scenario. They are nil if the usual raises stay. seeds are as in Estimator.Of.
+func RaiseForTargets(ctx context.Context, e *study.Evaluator, label string, terms Terms, seeds []uint64) (pairs []string, err error) {
 	today, _, err := e.Resolve(nil)
 	if err != nil {
 		return nil, err
 	}
 	today = new(*today)
-	if err := today.Select([]string{label}); err != nil || !quotagap.Of(today).FollowsTarget() {
+	if err := today.Select([]string{label}); err != nil || !quotagap.Of(today).FollowsTarget() && quotagap.UserRaises(today) == nil {
 		return nil, err
 	}
 
@@ -86,7 +86,7 @@ func RaiseForTargets(ctx context.Context, e *study.Evaluator, label string, term
 	if err != nil || by.search.q.doubts != nil { // such a load is worth no search
 		return nil, err
 	}
-	factor, err := neededRaise(today, func(pairs []string) (*Point, error) {
+	judge := func(pairs []string) (*Point, error) {
 		overrides, err := record.Sets(append(onlyPolicy(today), pairs...)...)
 		if err != nil {
 			return nil, err
@@ -100,9 +100,21 @@ func RaiseForTargets(ctx context.Context, e *study.Evaluator, label string, term
 			return nil, err
 		}
 		return s.points[0], nil
-	})
-	if factor == 0 || err != nil {
+	}
+
+	factor, err := neededRaise(today, judge)
+	if err != nil {
 		return nil, err
 	}
-	return []string{file.RaiseQuotasPath, strconv.FormatFloat(factor, 'f', -1, 64)}, nil
+	if factor != 0 {
+		pairs = []string{file.RaiseQuotasPath, strconv.FormatFloat(factor, 'f', -1, 64)}
+	}
+	users, err := neededUserRaise(today, judge)
+	if err != nil {
+		return nil, err
+	}
+	if users != nil {
+		pairs = append(pairs, file.RaiseUserLimitPath, users.Value())
+	}
+	return pairs, nil
 }

@@ -223,7 +223,7 @@ func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (
 	q := f.search.q
 	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency, Prices: q.given.Parsed().Prices.Sentence(), Today: q.todaysNodes, Headroom: q.Headroom}
 	if f.raisesFirst() {
-		schedule.Changes = quotagap.RaiseAction(f.gap)
+		_, schedule.Changes = f.firstRaise()
 	}
 	after, owned, least := q.Growth.After(q.given), q.todaysNodes, f.Choice.point.Nodes()
 	if f.buysOffer() {

@@ -42,7 +42,9 @@ func (sp *Space) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 	}
 
 	before, best := m.middle(today), slices.Min(lists.Map(eligible, m.middle))
-	if !ranking.ClearlyLonger(before, best) {
+	check := sp.check()
+	limitKeepsWaits := check != nil && check.Waiting.IsAtUserLimit() && best > before/2 // a higher limit costs nothing, and may give more
+	if !ranking.ClearlyLonger(before, best) || limitKeepsWaits {
 		return eligible[0]
 	}
 	hasMost := func(s *Setup) bool {

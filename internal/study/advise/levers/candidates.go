@@ -80,7 +80,7 @@ var candidates = []Candidate{
 
 	{metrics.QuotasChange, slices.Concat(mayGetKueue, nativeGang, volcano, yunikorn, backfill, slurm), nil, raiseQuotas},
 
-	{"user-limits", slurm, nil, doubleUserLimits},
+	{metrics.UserLimitsChange, slices.Concat(kubeScheduler, volcano, yunikorn, backfill, slurm), nil, raiseUserLimits},
 
 	{"reclaim", mayGetKueue, []string{"gang-admission", "borrowing"}, reclaimWithKueue},
 	{"reclaim", volcano, []string{"borrowing"}, reclaimWithVolcano},

@@ -19,7 +19,7 @@ var candidatePaths = map[string][]string{
 	"fair-share":      {"policies", "slurm.priority.weightFairShare"},
 	"borrowing":       {"policies", "borrowing", "queues", "cohorts", "slurm.accounts", "slurm.qos"},
 	"quotas":          {"queues.quota", "queues.resourceGroups"},
-	"user-limits":     {"slurm.qos"},
+	"user-limits":     {"slurm.qos", "userLimits"},
 	"reclaim":         {"policies", "preemption", "queues.preemption"},
 	"timeout":         {"policies", "waitForPodsReady"},
 	"longer-timeout":  {"waitForPodsReady"},
