@@ -27,7 +27,7 @@
 //   - Pods: requests.go and quantity.go sum their requests, which defaults.go completes. dra.go and dra_models.go
 //     read their claims. pod.go and podaffinity.go read their placement, and priority.go their classes.
 //   - Kinds of job: kinds.go has the table, and each kind_*.go file reads some kinds into the gang of gang.go.
-//     integrations.go has the names that Kueue gives those kinds.
+//     integrations.go has the names that Kueue gives those kinds, and beforekueue.go what speaks against a first Kueue.
 //     manifests.go makes a job of that, with tasks.go for the parts that run before or after it and backoff.go for
 //     its limit of failures. owners.go relates the objects, and standins.go makes a job of the pods of an absent controller.
 //   - Kueue: workload.go, work.go and jobs.go make jobs of Workloads, and kueuelabels.go reads its labels.

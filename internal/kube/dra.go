@@ -47,6 +47,7 @@ func (d *Dump) addClaims(namespace string, spec *PodSpec, to requests) (missing 
 			"`kubectl get resourceslices.resource.k8s.io,deviceclasses.resource.k8s.io` (ResourceSlices) to the files")
 	}
 	for _, c := range spec.Claims {
+		keepFirst(&d.beforeKueue.WithClaims, namespace)
 		kind, name := "ResourceClaimTemplate", cmp.Or(c.Template, c.Claim)
 		if c.Template == "" {
 			kind = "ResourceClaim"

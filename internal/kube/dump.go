@@ -74,6 +74,7 @@ type Dump struct {
 	history        history
 	lags           lags
 	schedulers     []string      // that the pods name
+	beforeKueue    BeforeKueue   // as far as the objects have been read
 	hasVolcanoJobs bool          // whose pods name none, and so get Volcano's
 	packer         decode.Packer // of the nodes that are kept
 	recentPods     [][]PodSpec   // see sharedPods

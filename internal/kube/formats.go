@@ -31,6 +31,9 @@ var formats = map[string]*stringFormat{
 }
 
 // passes adapts a validator of apimachinery, which returns a list of violations.
+// IsNamespaceName reports whether Kubernetes allows a name for a namespace.
+func IsNamespaceName(name string) bool { return len(validation.IsDNS1123Label(name)) == 0 }
+
 func passes(validate func(string) []string) func(string) bool {
 	return func(s string) bool { return len(validate(s)) == 0 }
 }

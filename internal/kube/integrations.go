@@ -33,6 +33,22 @@ func integrationOf(o *Object) string {
 	return ""
 }
 
+// AdmitsWhole reports whether an integration is for jobs that end, and that Kueue suspends without touching their pods. The others
+// are for services, or make Kueue hold single pods, so that a namespace would depend on Kueue for every pod.
+func AdmitsWhole(integration string) bool {
+	_, kind, _ := strings.Cut(integration, "/")
+	return slices.Contains([]string{"job", "jobset", "pytorchjob", "tfjob", "xgboostjob", "paddlejob", "jaxjob", "mpijob", "trainjob", "rayjob"}, kind)
+}
+
+// kindOfOwner returns the kind and the integration that a job needs. A Job of an absent JobSet needs the integration of the JobSet,
+// or Kueue would admit the Jobs of that JobSet one by one.
+func kindOfOwner(o *Object) (kind, integration string) {
+	if controllerOf(o) == "JobSet" {
+		return "JobSet", "jobset.x-k8s.io/jobset"
+	}
+	return o.Kind, integrationOf(o)
+}
+
 // KindOfJobs describes the jobs with GPUs that are objects of one kind.
 type KindOfJobs struct {
 	Kind        string

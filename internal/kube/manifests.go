@@ -54,6 +54,7 @@ type Manifests struct {
 	hasOperatorJobs bool // as in Demand
 	kinds           gangKinds
 	allKinds        []kindOfRun
+	foreignUse      map[[2]string]int64 // what the pods that belong to no job request, by namespace and resource
 }
 
 // ManifestOptions supplies defaults for Dump.Manifests.

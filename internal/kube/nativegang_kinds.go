@@ -24,7 +24,8 @@ type kindRun struct {
 
 // noteKind records the kind of an object, which makes count copies of a job from the index first on.
 func (m *Manifests) noteKind(o *Object, j *workloads.Job, first, count int) {
-	m.allKinds = append(m.allKinds, kindOfRun{kindRun{o.Kind, first, count}, integrationOf(o)})
+	owner, integration := kindOfOwner(o)
+	m.allKinds = append(m.allKinds, kindOfRun{kindRun{owner, first, count}, integration})
 	if m.dump.GroupAPIRelease == "" || j.Pods() == 1 {
 		return
 	}

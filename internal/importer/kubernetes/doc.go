@@ -19,7 +19,7 @@
 //   - The dump: kubectl.go takes it, configmaps.go finds the configurations of the schedulers, redact.go removes what
 //     may be secret, and history.go keeps and loads the earlier dumps.
 //   - The import: check.go validates the references between objects, notes.go collects the differences from the real
-//     cluster, and holes.go records what the dump lacks. origins.go leads an error back to its object, seen.go keeps
+//     cluster, and holes.go records what the dump lacks. origins.go leads an error back to its object, beforekueue.go and seen.go keep
 //     what a later script must know, and save.go writes the scenario. settings.go imports a scheduler without any
 //     jobs.
 //   - Nodes: nodes.go converts them, with resources.go for what they offer, gpumodels.go for the names of their GPUs,

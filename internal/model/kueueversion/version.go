@@ -45,6 +45,9 @@ func (v Version) IsAfterNewest() bool {
 // Default returns the version of scenarios that name none. Changing it changes their results.
 func Default() Version { return newestOf(21).version(false) }
 
+// OldestTestedKubernetes is the oldest release of Kubernetes on which the makers of Kueue test the Default version.
+const OldestTestedKubernetes = "1.35"
+
 // Newest returns the newest release that gangplan models.
 func Newest() Version { return All[len(All)-1] }
 

@@ -25,6 +25,8 @@ type Seen struct {
 
 	// the kinds of the jobs with GPUs, in a cluster where kube-scheduler runs them without Kueue
 	JobKinds []SeenJobKind `yaml:"jobKinds" json:"-"`
+	// what else decides on the files for a first Kueue
+	BeforeKueue *SeenBeforeKueue `yaml:"beforeKueue" json:"-"`
 
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
@@ -47,6 +49,39 @@ type SeenJobKind struct {
 	Integration string   `yaml:"integration"`   // its name under integrations.frameworks, if Kueue has one
 	Namespaces  []string `yaml:"namespaces"`    // that have such jobs
 	Percent     int      `yaml:"percent"`       // their share of the GPU time of all jobs that end
+}
+
+// SeenBeforeKueue is what a cluster without ClusterQueues has that a first Kueue must respect.
+type SeenBeforeKueue struct {
+	HasKueue       bool   `yaml:"hasKueue"`       // Kueue or some of its objects are there already
+	OtherScheduler string `yaml:"otherScheduler"` // the schedulerName of some pods with GPUs, other than `default-scheduler`
+	Autoscaler     string `yaml:"autoscaler"`     // `Karpenter` or `Cluster Autoscaler`
+	WithClaims     string `yaml:"withClaims"`     // a namespace whose pods get devices from DRA claims
+	OldKubernetes  string `yaml:"oldKubernetes"`  // the cluster's release, if the newest Kueue is not tested on it
+
+	LabelledUnfinished string `yaml:"labelledUnfinished"` // a job that has the label `kueue.x-k8s.io/queue-name`, and has not ended
+	LabelledFinished   string `yaml:"labelledFinished"`   // a job that has that label, and has ended
+
+	// of the pods with GPUs that Kueue would not manage, one with the lowest priority
+	LowestOutside *SeenPriority        `yaml:"lowestOutside"`
+	Limits        []SeenNamespaceLimit `yaml:"limits"` // of the ResourceQuotas
+}
+
+// SeenPriority is a pod or a job with its priority.
+type SeenPriority struct {
+	Name     string `yaml:"name,required"`
+	Priority int32  `yaml:"priority,signed"`
+}
+
+// SeenNamespaceLimit is one limit of a ResourceQuota.
+type SeenNamespaceLimit struct {
+	Namespace string `yaml:"namespace,required"`
+	Name      string `yaml:"name,required"` // of the ResourceQuota
+	Key       string `yaml:"key,required"`  // in its spec.hard
+	// that a ClusterQueue can limit in the same way; none for a quota with a scope, or on the limits of containers
+	Resource string `yaml:"resource"`
+	Hard     string `yaml:"hard,required"` // the limit
+	Left     string `yaml:"left,required"` // the limit less the requests of the namespace's pods that belong to no job
 }
 
 // SeenTotal is the sum of the nodes' allocatable resources.

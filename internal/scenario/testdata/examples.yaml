@@ -425,6 +425,16 @@ seen:
   kindsWithoutPodGroups: [PyTorchJob]
   shortLastWaves: [ml/waves]
   jobKinds: [{kind: PyTorchJob, integration: kubeflow.org/pytorchjob, namespaces: [ml], percent: 80}]
+  beforeKueue:
+    hasKueue: true
+    otherScheduler: binpack
+    autoscaler: Karpenter
+    withClaims: ml
+    oldKubernetes: "1.34"
+    labelledUnfinished: Job ml/early
+    labelledFinished: Job ml/old
+    lowestOutside: {name: pod serving/vllm, priority: -1}
+    limits: [{namespace: ml, name: gpus, key: requests.nvidia.com/gpu, resource: nvidia.com/gpu, hard: "32", left: "30"}]
   clusterQueues:
   - name: vision
     admissionChecks: true
