@@ -79,9 +79,9 @@ func (w *clusterState) tasFlavors(groups ...quota.Group) (flavors uint64) {
 // for nodes, because several of them have a topologyName, or none.
 func (w *clusterState) requireOneTASFlavor(s *set, ps *workloads.PodSet, queue int32) {
 	tas := w.tasFlavors(w.quota.Groups(queue)...)
-	// A leader without requests takes the flavor of its group. A queue that does not block undeclared
+	// A leader without requests takes the flavor of its group. A hand-written queue that does not block undeclared
 	// resources stands for one that lists them without a limit, so its pods do get a flavor.
-	mayHaveNone := tas == 0 || ps.Topology.Group != "" || !w.cfg.Check.BlockUndeclared
+	mayHaveNone := tas == 0 || ps.Topology.Group != "" || !w.cfg.Check.BlockUndeclared && !w.cfg.Check.ListsAll
 	var dropped, kept uint64
 	s.suited = slices.DeleteFunc(s.suited, func(i int32) bool {
 		chosen := s.variants[i].flavors & tas

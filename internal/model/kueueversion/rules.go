@@ -51,6 +51,7 @@ const (
 	GroupKeepsDomain  // the replacement of a node stays in the required domain of the PodSet's group
 	ReplacementWaits  // the replacement of a node waits for evictions that make room for it
 	ExitingPodsRemain // the pods of an evicted Workload keep their nodes until they exit
+	RefusesFlavorless // under IgnoreUndeclared, TAS refuses a PodSet that requests nothing with quota
 )
 
 // rules says from which patch each feature is on by default. Kueue brings most fixes to two minor releases at once, so a row has
@@ -80,6 +81,9 @@ var rules = []struct {
 	{CohortTie, []release{{19, 16}, {20, 9}}},
 	{AtNominal, []release{{20, 11}, {21, 2}}},
 	{SecondLook | OwnQueueFallback | ReplacementWaits | ExitingPodsRemain, []release{{21, 0}}},
+
+	// A real 0.19.2 admits such a job, and a real 0.21.2 does not. The releases between them were not run.
+	{RefusesFlavorless, []release{{21, 0}}},
 
 	// Earlier releases hash the priority too. Only the recordings of 0.21 show an effect, and the runs that users have stored
 	// for earlier releases repeat only without it.
