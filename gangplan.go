@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -33,7 +34,11 @@ func Load(path string) (*Scenario, error) {
 		return nil, err
 	}
 	dir, log := filepath.Dir(path), &workload.Traces{}
-	s, err := scenario.ResolveSharing(quickstart.Complete(f, dir, log), dir, log)
+	f, err = manifests.Expand(quickstart.Complete(f, dir, log), dir)
+	if err != nil {
+		return nil, err
+	}
+	s, err := scenario.ResolveSharing(f, dir, log)
 	if err != nil {
 		return nil, err
 	}

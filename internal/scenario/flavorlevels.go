@@ -3,8 +3,10 @@ package scenario
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -31,4 +33,22 @@ func withMissingLevels(flavors []topology.Flavor, levelOf map[string]string) []t
 		}
 	}
 	return flavors
+}
+
+// LevelLabels returns the node label of each level above the host, and whether all are known. A level without one has its own name.
+func (s *Scenario) LevelLabels() (labels []string, areKnown bool) {
+	c, given := s.Config.Cluster, s.file.Cluster.LevelLabels
+	names := slices.Sorted(maps.Keys(given))
+	areKnown = true
+	for _, level := range c.Levels[:c.HostLevel()] {
+		at := slices.IndexFunc(names, func(label string) bool {
+			return given[label] == level && !strings.HasPrefix(label, file.MadeUpLabelPrefix)
+		})
+		if at < 0 {
+			labels, areKnown = append(labels, level), false
+			continue
+		}
+		labels = append(labels, names[at])
+	}
+	return labels, areKnown
 }

@@ -10,6 +10,8 @@
 // Manifests without a scheduler stand for kube-scheduler if that ran the log (firstkueue.go). Its jobs name no queue, so
 // Kueue manages only those whose namespace has a LocalQueue default (outside.go).
 //
+// A scenario that lists a policy of Kueue beside its manifests takes only Kueue's objects from them (onlykueue.go).
+//
 // A namespace's GPU quota stands in a ResourceQuota, an ElasticQuota, the max of a LimitRange or YuniKorn's
 // annotation namespace.quota. A first limit is a cut, unless it comes in a new object for a namespace that
 // has neither a queue nor logged jobs. So is a limit of zero on all its pods, Jobs, CPUs or memory. Order,

@@ -97,8 +97,8 @@ func (p *pair) blockedNotes() notice.List {
 	return notice.List{note.WithRemedy(". ", "Give it such a quota, or set resources.quotaCheckStrategy to IgnoreUndeclared")}
 }
 
-// maxUnmanagedPercent is the most GPU time that jobs may have which the replay sends through Kueue, although Kueue would not manage them.
-const maxUnmanagedPercent = 10
+// MaxUnmanagedPercent is the most GPU time that jobs may have which the replay sends through Kueue, although Kueue would not manage them.
+const MaxUnmanagedPercent = 10
 
 // unseenHarms returns what a Kueue may do to the jobs without the replay showing it.
 func (p *pair) unseenHarms() (changes []gate.FieldChange) {
@@ -122,7 +122,7 @@ func (p *pair) unseenHarms() (changes []gate.FieldChange) {
 
 	for _, namespace := range p.limitsBesideKueue() {
 		add("Kueue beside the ResourceQuota of "+namespace, "the replay lacks that limit, and Kueue could admit jobs whose pods it refuses; "+
-			"give the namespace a ClusterQueue with the same limit and no cohort")
+			"give the namespace a ClusterQueue with the same limit, which cannot borrow")
 	}
 
 	var percent int
@@ -132,7 +132,7 @@ func (p *pair) unseenHarms() (changes []gate.FieldChange) {
 			percent, kinds = percent+k.Percent, append(kinds, k.Kind)
 		}
 	}
-	if percent > maxUnmanagedPercent {
+	if percent > MaxUnmanagedPercent {
 		add("Kueue beside jobs of the kind "+text.Few(kinds, maxListed), "the manifests give Kueue no integration for those jobs, which have %d%% of the GPU time", percent)
 	}
 	return changes
@@ -151,11 +151,18 @@ func (p *pair) limitsBesideKueue() (namespaces []string) {
 		isItsQuota := func(k objectKey) bool { return k.kind == "ResourceQuota" && namespaceOf(k) == limit.Name }
 		stays := p.startsFromLog() || slices.ContainsFunc(p.after.keys(), isItsQuota)
 		queue := lists.Find(p.after.File.Queues, func(q *file.Queue) bool { return q.Name == p.after.clusterQueueOf(p.after.routes[name]) })
-		if stays && (queue == nil || queue.Cohort != "" || nominalGPUs(queue) > nominalGPUs(limit)) {
+		if stays && (queue == nil || mayBorrowGPUs(queue) || nominalGPUs(queue) > nominalGPUs(limit)) {
 			namespaces = lists.AppendNew(namespaces, limit.Name)
 		}
 	}
 	return namespaces
+}
+
+func mayBorrowGPUs(q *file.Queue) bool {
+	mayBorrow := func(f file.FlavorQuota) bool {
+		return file.Or(f.Quota, file.Quota{}).GPU != nil && file.Or(file.Or(f.BorrowingLimit, file.Quota{}).GPU, 1) > 0
+	}
+	return q.Cohort != "" && slices.ContainsFunc(q.ResourceGroups, func(g file.ResourceGroup) bool { return slices.ContainsFunc(g.Flavors, mayBorrow) })
 }
 
 func nominalGPUs(q *file.Queue) file.Milli {

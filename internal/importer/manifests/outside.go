@@ -186,10 +186,7 @@ func (p *pair) newlyUnmanagedKinds() []file.SeenJobKind {
 
 // needsIntegration reports whether a Configuration is wrong without the integration for a kind. A site may well leave out those
 // for bare pods and services, which would make Kueue hold every pod of a namespace.
-func needsIntegration(k file.SeenJobKind) bool {
-	_, isBatch := kube.KindOfResource(strings.ToLower(k.Kind) + "s." + k.Integration[:max(0, strings.IndexByte(k.Integration, '/'))])
-	return isBatch
-}
+func needsIntegration(k file.SeenJobKind) bool { return kube.AdmitsWhole(k.Integration) }
 
 // missingIntegrations finds a Configuration that lacks the integration for a kind of the logged jobs.
 func (u *update) missingIntegrations() (all []outage) {

@@ -136,6 +136,25 @@ func (s *Set) addFile(name string) error {
 	if err != nil {
 		return err
 	}
+	return s.addDocuments(name, data)
+}
+
+// Parse is Read for files that are not written yet. It takes their contents by their names below the path.
+func Parse(path string, files map[string][]byte) (*Set, error) {
+	s := &Set{Path: path, dump: &kube.Dump{}, objects: map[objectKey]*object{}}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if err := s.dump.Add(name, bytes.NewReader(files[name])); err != nil {
+			return nil, err
+		}
+		if err := s.addDocuments(name, files[name]); err != nil {
+			return nil, err
+		}
+	}
+	s.normalize()
+	return s, nil
+}
+
+func (s *Set) addDocuments(name string, data []byte) error {
 	for document, invalid := range decode.Documents(name, string(data)) {
 		if invalid != nil {
 			return invalid

@@ -105,7 +105,7 @@ func (p *pair) queuesOf(name string, all []string) (today, next string) {
 
 // statedQueue returns the queue that the user gives a name of the log, or "".
 func (p *pair) statedQueue(name string) string {
-	return cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[workload.WithoutNamespace(name)])
+	return cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[workload.WithoutNamespace(name)], p.Base.Workload.Queues[file.AllOtherNames])
 }
 
 // withDefaulting returns the queue that Kueue itself gives the jobs of a name, if those are known to name none. Otherwise it
@@ -129,7 +129,7 @@ func (p *pair) checkStated(names []string) error {
 	names = withAndWithoutNamespace(names)
 	for _, name := range slices.Sorted(maps.Keys(p.Base.Workload.Queues)) {
 		queue := p.Base.Workload.Queues[name]
-		if !slices.Contains(names, name) && !slices.Contains(p.SharedNames, name) {
+		if name != file.AllOtherNames && !slices.Contains(names, name) && !slices.Contains(p.SharedNames, name) {
 			return fmt.Errorf("%s=%s: no job of the log has the queue or tenant %q%s", name, queue, name, text.Hint(name, names))
 		}
 		if p.before.find(queue) == "" && p.after.find(queue) == "" {

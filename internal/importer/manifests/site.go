@@ -26,6 +26,9 @@ type Site struct {
 	Scheduler string     // the one to simulate if the manifests configure several; may be ""
 	Traces    *workload.Traces
 
+	like      *scenario.Scenario // if not nil, it reads the inputs of Base in place of Dir and Traces
+	onlyKueue bool               // Base keeps its nodes, its jobs and its policy; see onlykueue.go
+
 	Logged *file.File // the scenario from which Base was made, with its own queues; may be nil
 
 	Releases map[string]string // of the schedulers for which the manifests name none; see CheckReleases
@@ -147,6 +150,9 @@ func (p *pair) asSimulated(s *Set) map[objectKey]*object {
 }
 
 func (s *Site) resolve(f *file.File) (*scenario.Scenario, error) {
+	if s.like != nil {
+		return s.like.WithFile(f)
+	}
 	return scenario.ResolveSharing(f, s.Dir, s.Traces)
 }
 
@@ -166,6 +172,9 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 	}
 	if p.nodes == nil {
 		p.nodes = generateNodes(s.Base, p.pooled.Config.Cluster, before, after)
+	}
+	if s.onlyKueue { // no field that it takes depends on the number of nodes
+		p.nodes = p.nodes.sample()
 	}
 	before, after = before.on(p.nodes), after.on(p.nodes)
 	p.update = &update{from: before, to: after, differences: differences(before, after), releases: s.Releases, imported: p}

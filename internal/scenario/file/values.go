@@ -30,6 +30,21 @@ const CustomProfile = "custom"
 // MadeUpLabelPrefix, followed by a level, is the key of Cluster.LevelLabels for nodes that stand for a shape beside manifests.
 const MadeUpLabelPrefix = "gangplan.io/"
 
+// NoLimit is the number of GPUs or pods from which a quota only fills a field that Kueue requires, and limits nothing.
+const NoLimit = 1_000_000
+
+// HasLimit reports whether a queue states a quota that can bind.
+func (q Queue) HasLimit() bool {
+	binds := func(f FlavorQuota) bool {
+		given := Or(f.Quota, Quota{})
+		return given.CPU != nil || given.Memory != nil || len(given.Resources) > 0 || Or(given.GPU, 0) < NoLimit*1000 || Or(given.Pods, NoLimit) < NoLimit
+	}
+	return q.Quota != nil || slices.ContainsFunc(q.ResourceGroups, func(g ResourceGroup) bool { return slices.ContainsFunc(g.Flavors, binds) })
+}
+
+// AllOtherNames is the key of workload.queues for the jobs that no other key covers.
+const AllOtherNames = "*"
+
 // ShortestCycle bounds the events that a mistyped unit can cause.
 const ShortestCycle = Duration(60e9)
 

@@ -42,7 +42,7 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 				r.Fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), text.Hint(model, cluster.Models))
 			}
 		}
-		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: spell(f.GPUModels), Taints: taints,
+		out := topology.Flavor{Name: f.Name, Labels: selectingLabels(f.NodeLabels, cluster.Nodes), Models: spell(f.GPUModels), Taints: taints,
 			Tolerations:  clusters.TolerationsOf(p.To("tolerations"), f.Tolerations, r),
 			TopologyName: f.TopologyName, TopologyLabels: f.TopologyLabels}
 		if !slices.ContainsFunc(cluster.Nodes, func(n topology.Node) bool { return out.Has(&n) }) {
@@ -51,6 +51,23 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 		resolved = append(resolved, out)
 	}
 	return resolved
+}
+
+// selectingLabels returns the nodeLabels of a flavor, but without kubernetes.io/os=linux if some node has no operating system and
+// none has another. The kubelet gives every node that label, so a node that lacks it is only a shape or an offer.
+func selectingLabels(labels map[string]string, nodes []topology.Node) map[string]string {
+	const os = "kubernetes.io/os"
+	if labels[os] != "linux" {
+		return labels
+	}
+	isUnlabelled := func(n topology.Node) bool { return n.Labels[os] == "" }
+	runsOther := func(n topology.Node) bool { return n.Labels[os] != "" && n.Labels[os] != "linux" }
+	if !slices.ContainsFunc(nodes, isUnlabelled) || slices.ContainsFunc(nodes, runsOther) {
+		return labels
+	}
+	labels = maps.Clone(labels)
+	delete(labels, os)
+	return labels
 }
 
 // quotaOwner describes the queue or cohort whose limits are validated.

@@ -36,5 +36,5 @@ func (c *jobChecker) route(j *workloads.Job) {
 func (c *jobChecker) statedRoute(j *workloads.Job) string {
 	routes := c.spec.Workload.Queues
 	key := SubmittedTo(j)
-	return cmp.Or(routes[key], routes[strings.TrimPrefix(key, j.Namespace+"/")])
+	return cmp.Or(routes[key], routes[strings.TrimPrefix(key, j.Namespace+"/")], routes[file.AllOtherNames])
 }
