@@ -50,11 +50,12 @@ var allowedImports = map[string][]string{
 	"internal/scenario/slurm":    scenarioPart("stage", "clusters", "quotas"),
 	"internal/scenario":          scenarioPart("stage", "clusters", "quotas", "outages", "workload", "slurm"),
 
-	"internal/importer":     simulation,
-	"internal/study":        slices.Concat(simulation, []string{"internal/study/decide"}),
-	"internal/study/decide": {}, // it knows no scenario and no wording
-	"internal/study/site":   slices.Concat(simulation, []string{"internal/study", "internal/importer"}),
-	"internal/review":       slices.Concat(simulation, []string{"internal/study", "internal/review/deck"}),
+	"internal/importer":         simulation,
+	"internal/study":            slices.Concat(simulation, []string{"internal/study/decide", "internal/study/firstkueue"}),
+	"internal/study/decide":     {},                                                                 // it knows no scenario and no wording
+	"internal/study/firstkueue": slices.Concat(simulation, []string{"internal/importer/manifests"}), // it replays the files that it writes
+	"internal/study/site":       slices.Concat(simulation, []string{"internal/study", "internal/importer"}),
+	"internal/review":           slices.Concat(simulation, []string{"internal/study", "internal/review/deck"}),
 	// A deck takes its words from an answer, so it reads no plan and no sweep.
 	"internal/review/deck": slices.Concat(simulation, []string{
 		"internal/review/figure", "internal/review/plots", "internal/study/advise/levers", "internal/study/record", "internal/study/size",

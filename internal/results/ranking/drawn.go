@@ -61,7 +61,7 @@ func QuotesJobDelay(f *Finding) bool {
 // TopologyGainsLittle reports whether the recommended changes lack topology, and its step shortens neither delay clearly.
 func (s *Steps) TopologyGainsLittle() bool {
 	at := slices.IndexFunc(s.All, func(c *Candidate) bool { return c.Step() == metrics.TopologyStep })
-	if at < 1 || !s.NeedsChange() || s.Recommended.Label() == s.All[at].Label() {
+	if at < 1 || !s.NeedsChange() || s.Recommended == s.All[at] || s.advisesTopology() {
 		return false
 	}
 	for _, delay := range []string{metrics.WorkDelay, metrics.JobDelay} {

@@ -16,11 +16,14 @@ import (
 const (
 	gangAdmission = "gang-admission"
 	borrowing     = "borrowing"
+	locality      = "locality"
 	topology      = string(metrics.TopologyStep)
 )
 
+type changeWord struct{ noun, meaning string }
+
 // changeWords has the noun of each change for a label, and its meaning unless the noun says it.
-var changeWords = map[string]struct{ noun, meaning string }{
+var changeWords = map[string]changeWord{
 	"packing":                 {"packing", "pods go to the fullest nodes, so that whole nodes stay free"},
 	gangAdmission:             {"gang admission", "the scheduler admits a job only as a whole"},
 	metrics.NativeGangsChange: {"native gangs", "Kubernetes itself starts all pods of a job together (off by default)"},
@@ -40,10 +43,26 @@ var changeWords = map[string]struct{ noun, meaning string }{
 // ChangeNoun is what the label of a row calls a change.
 func ChangeNoun(change string) string { return cmp.Or(changeWords[change].noun, change) }
 
-// ChangeDefinitions explains those of some changes whose nouns do not say what they do.
-func ChangeDefinitions(changes []string) (legend []answer.Sentence) {
+// wordsOf returns the noun and the meaning of one of some changes to the policy with a label.
+func wordsOf(change, policy string, changes []string) changeWord {
+	switch installs := installsKueue(policy, changes); {
+	case installs && change == gangAdmission:
+		return changeWord{SchedulerOf("gang"), "an add-on to kube-scheduler that admits a job only as a whole"}
+	case installs && change == locality && !slices.Contains(changes, topology): // it gives the Topology of hosts its further levels
+		return changeWords[topology]
+	}
+	return changeWord{ChangeNoun(change), changeWords[change].meaning}
+}
+
+// ChangeNouns returns what the label of a row calls some changes to the policy with a label.
+func ChangeNouns(policy string, changes []string) []string {
+	return lists.Map(changes, func(change string) string { return wordsOf(change, policy, changes).noun })
+}
+
+// ChangeDefinitions explains those of some changes to a policy whose nouns do not say what they do.
+func ChangeDefinitions(policy string, changes []string) (legend []answer.Sentence) {
 	for _, change := range changes {
-		if words := changeWords[change]; words.meaning != "" {
+		if words := wordsOf(change, policy, changes); words.meaning != "" {
 			legend = lists.AppendNew(legend, answer.Definition("", words.noun, words.meaning))
 		}
 	}
@@ -62,14 +81,9 @@ func SetupName(policy string, changes []string) string {
 		return SchedulerOf(policy)
 	}
 
-	var nouns []string
-	for _, change := range changes {
-		if change != gangAdmission || !installsKueue(policy, changes) {
-			nouns = append(nouns, ChangeNoun(change))
-		}
-	}
-	if installsKueue(policy, changes) {
-		return SchedulerOf("gang") + phrase(" with ", text.List(nouns))
+	nouns := ChangeNouns(policy, changes)
+	if kueue := SchedulerOf("gang"); installsKueue(policy, changes) {
+		return kueue + phrase(" with ", text.List(lists.Filter(nouns, func(noun string) bool { return noun != kueue })))
 	}
 	return text.List(nouns)
 }
@@ -84,14 +98,12 @@ func (c *Candidate) NameByChanges(policy string, changes []string) {
 // changesLegend explains the changes that the labels of some rows name.
 func changesLegend(rows []*Candidate) (legend []answer.Sentence) {
 	for _, c := range rows {
-		for _, change := range slices.Concat(c.StepChanges, c.Changes()) {
-			words := changeWords[change]
-			if change == gangAdmission && !c.isSetting {
-				words.noun, words.meaning = SchedulerOf("gang"), "an add-on to kube-scheduler that admits a job only as a whole"
-			}
-			if words.meaning != "" {
-				legend = lists.AppendNew(legend, answer.Definition("", words.noun, words.meaning))
-			}
+		policy := ""
+		if !c.isSetting {
+			policy = "per-pod"
+		}
+		for _, definition := range ChangeDefinitions(policy, slices.Concat(c.StepChanges, c.Changes())) {
+			legend = lists.AppendNew(legend, definition)
 		}
 	}
 	return legend

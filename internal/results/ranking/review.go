@@ -95,7 +95,10 @@ func OptionsOfChanges(rows []answer.Row) []answer.Row {
 // ChangeSteps has a step for each change of a ruling, and for each value that it chooses.
 func ChangeSteps(ruling answer.Ruling) (steps []answer.Step) {
 	for _, change := range ruling.Changes {
-		what := fmt.Sprintf("Run %s with %s.", SchedulerOf(ruling.Policy), ChangeNoun(change))
+		what := fmt.Sprintf("Run %s with %s.", SchedulerOf(ruling.Policy), wordsOf(change, ruling.Policy, ruling.Changes).noun)
+		if change == gangAdmission && installsKueue(ruling.Policy, ruling.Changes) {
+			what = "Install Kueue, and try it in one namespace first."
+		}
 		if meaning := changeWords[change].meaning; meaning != "" {
 			what += " Then " + meaning + "."
 		}

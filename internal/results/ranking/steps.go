@@ -25,7 +25,7 @@ type Steps struct {
 	added      *Candidate // Recommended if that is no other row, and otherwise nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
-	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
+	kueueAlone *Candidate   // gang without packing, in the stored runs whose step of gangs is gang with packing
 	native     *Candidate   // the first step with native gangs, if that is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
 }
@@ -160,7 +160,7 @@ func (s *Steps) beginsWithQueues() bool {
 	if s.BeginsAtToday() {
 		return s.Facts().HasQuotas && s.All[0].Label() != "per-pod"
 	}
-	return len(s.All) < len(stepOrder)
+	return s.All[0].isKueue()
 }
 
 // chooseOthers leaves out the policies that a step stands for, and those that the site cannot choose.
@@ -169,13 +169,14 @@ func (s *Steps) chooseOthers(policies []*Candidate) {
 	stepsCoverKubernetes := first.Label() == "per-pod" || first.isKueue()
 	for _, c := range policies {
 		isPackedInGangStep := func(step *Candidate) bool { return step.Step() == metrics.GangStep && step.Label() == c.Label() }
-		isKueueAlone := !s.BeginsAtToday() && slices.ContainsFunc(s.All, isPackedInGangStep) || first.Label() == "per-pod" && c.Label() == "gang"
+		isKueueAlone := c.Label() == "gang" && slices.ContainsFunc(s.All, isPackedInGangStep)
 		switch {
 		case isKueueAlone && s.kueueAlone == nil && !s.beginsWithQueues() && !s.lendsQuotas():
 			s.kueueAlone = c
 		case c.Label() == "per-pod" && s.beginsWithQueues() && !c.hasResourceQuotas(): // its short waits are no choice that the site has
 		case c.Label() == "per-pod" && s.BeginsAtToday() && first.Label() == "native-gang": // it is today's scheduler too
 		case s.BeginsAtToday() && stepsCoverKubernetes && (c.Label() == "per-pod" || c.isKueue()):
+		case first.Label() == "per-pod" && c.Label() == "gang": // a site without Kueue is offered only a Kueue with a Topology
 		default:
 			s.others = append(s.others, c)
 		}
@@ -225,7 +226,8 @@ func (s *Steps) nameRows() {
 // changesOf returns all in which a later step differs from the first, given the changes of the step before it.
 func (s *Steps) changesOf(step *Candidate, earlier []string) []string {
 	changes := slices.Clone(earlier)
-	if step.Step() == metrics.TopologyStep && s.addsKueue(step) && !s.BeginsAtToday() { // it is the policy gang-topology as it comes
+	// A first Kueue needs no packing. Where today's scheduler is unknown, the last step is the policy gang-topology as it comes.
+	if s.addsKueue(step) && (step.Step() == metrics.GangStep && step.usesTopology() || step.Step() == metrics.TopologyStep && !s.BeginsAtToday()) {
 		changes = nil
 	}
 	if step.Step() == metrics.GangStep || s.addsKueue(step) {

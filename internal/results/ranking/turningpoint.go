@@ -36,7 +36,11 @@ func (s *Steps) hasTopologyForGangs() bool {
 
 // advisesTopology reports whether that is among the recommended changes.
 func (s *Steps) advisesTopology() bool {
-	return s.NeedsChange() && slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
+	if !s.NeedsChange() {
+		return false
+	}
+	r := s.Recommendation
+	return slices.Contains(r.Changes, topology) || installsKueue(r.Policy, r.Changes) && slices.Contains(r.Changes, locality)
 }
 
 // TopologyPaysAtRatio reports whether it would win if the user stated the ratio that the racks have in the scenario. That would

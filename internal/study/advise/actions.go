@@ -44,7 +44,7 @@ func Action(name string, timeoutIsOff bool) string {
 // action is an imperative clause with all levers of a setup, or "" for today's.
 func (o *option) action() string {
 	// Kueue's topology mode is one product to an operator, although it takes up to three levers.
-	hasKueuesTopology := o.has(levers.Topology) && slices.Contains(levers.KueuePolicies, o.Policy().Root())
+	hasKueuesTopology := (o.has(levers.Topology) || o.has(levers.Locality) && o.FirstKueue != nil) && slices.Contains(levers.KueuePolicies, o.Policy().Root())
 
 	var clauses []string
 	for _, st := range o.steps {

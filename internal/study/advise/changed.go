@@ -42,8 +42,9 @@ func stepWith(candidate string) metrics.StepName {
 
 // candidatesOf returns the candidates that make a step from a scenario of one policy.
 func candidatesOf(from *scenario.Scenario, step metrics.StepName) []string {
-	if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && PerPodIgnoresQuotas(from) {
-		return []string{levers.GangAdmission, "borrowing"} // fixed quotas would be a second change
+	addsKueue := from.Policies[0].Name == "per-pod" && (step == metrics.GangStep || step == metrics.TopologyStep)
+	if addsKueue && PerPodIgnoresQuotas(from) {
+		return append(slices.Clone(stepCandidates[step]), "borrowing") // fixed quotas would be a second change
 	}
 	return stepCandidates[step]
 }
@@ -56,14 +57,14 @@ func PerPodIgnoresQuotas(s *scenario.Scenario) bool {
 // HasQuotas reports whether the site has limits.
 func HasQuotas(s *scenario.Scenario) bool {
 	f := s.Parsed()
-	return f.DescribesSlurm() || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
+	return f.DescribesSlurm() || slices.ContainsFunc(f.Queues, file.Queue.HasLimit)
 }
 
 // Changed returns a scenario of one policy after a step, or nil if that does not apply to it. A candidate that the search would
 // leave out does not apply, and the search says why. The error says that the scenario cannot even be written with its own policy.
 func Changed(s *scenario.Scenario, step metrics.StepName) (*scenario.Scenario, error) {
 	steps, err := applyEach(s, candidatesOf(s, step))
-	if len(steps) == 0 {
+	if len(steps) == 0 || !slices.Contains(stepCandidates[step], steps[0].name) {
 		return nil, err
 	}
 	return steps[len(steps)-1].to.Scenario, nil

@@ -20,7 +20,7 @@
 //     changed.go gives the rows of the steps. morenodes.go tries more nodes, of the kinds that shortnodes.go finds.
 //   - The quotas: quotas.go finds out whether a raise helps, and whether a change would halt Volcano. sparequota.go names unused quota.
 //   - Applying the advice: kueue_script.go writes Kueue's script, configfiles.go replaces whole configurations,
-//     kustomize.go makes a component for git, and stored.go saves the files.
+//     kustomize.go makes a component for git, firstkueue.go adds the files that install Kueue, and stored.go saves them all.
 //   - The answer of advise: find.go builds that of answer.go. actions.go, sentences.go and notes.go word it, and
 //     brief.go and render.go print it. review.go has what its slides need.
 package advise

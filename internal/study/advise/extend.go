@@ -56,6 +56,14 @@ func (a *Answer) Require(ctx context.Context, q *Question, names []string) (with
 	if a.steps == nil { // it has refused to advise
 		return a, nil
 	}
+	if a.choice.search.today.Policy().Root() == KubeScheduler && !slices.Contains(names, levers.NativeGangs) { // a first Kueue has its Topology
+		names = lists.Distinct(lists.Map(names, func(name string) string {
+			if name == levers.Topology {
+				return levers.GangAdmission
+			}
+			return name
+		}))
+	}
 	// Native gangs take the place of Kueue and of all that needs it, so the other changes have to come on top of them.
 	if slices.Contains(names, levers.NativeGangs) && a.advises(levers.GangAdmission) {
 		names = lists.Distinct(slices.Concat([]string{levers.NativeGangs}, names))
@@ -82,6 +90,8 @@ func (a *Answer) cannotRequire(name string) error {
 	others := lists.Filter(levers.Names(), func(other string) bool { return other != name && levers.LookUp(other, policy) != nil })
 	reason := policy + " has no such change"
 	switch {
+	case a.advised.WaitsForKueue(name):
+		return fmt.Errorf("--require %s: this change is no part of a first Kueue: install Kueue, take a new dump, and ask again", name)
 	case levers.LookUp(name, policy) != nil:
 		reason = "it is in place already, or can have no effect on these jobs under " + policy
 	case name == levers.NativeGangs && policy == "native-gang":
@@ -145,7 +155,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	b.steps = slices.Clone(a.steps)
 	b.edits = slices.Clone(a.edits)
 	if err := b.addChanges(ctx, q, st); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("--require %s: %w", name, err)
 	}
 
 	tried := triedOf(append(slices.Clone(st.includes), name), NamesOf(a.Changes), b.lastStep(), a.lastStep())

@@ -19,14 +19,12 @@ const importAdvice = "run `gangplan cluster dump --out dump` and `gangplan clust
 // can make them, it returns a sentence that says why.
 func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 	edits := slices.DeleteFunc(slices.Clone(a.edits), func(e *levers.Edit) bool { return !e.WritesTo(levers.KueueFile) })
-	if len(edits) == 0 {
+	if len(edits) == 0 || a.InstallsKueue() {
 		return nil, ""
 	}
 	seen := a.advised.Seen()
 	isUnseen := func(q file.Queue) bool { return a.advised.SeenQueue(q.Name).Name == "" }
 	switch {
-	case slices.ContainsFunc(edits, func(e *levers.Edit) bool { return e.InstallsKueue }):
-		return nil, "No script installs Kueue. Once it runs, " + importAdvice
 	case seen == nil || len(seen.ClusterQueues) == 0:
 		return nil, "This scenario does not record the cluster's objects, so the advice is in words. For a script, " + importAdvice
 	case len(seen.ClusterQueues) != len(a.advised.File.Queues) || slices.ContainsFunc(a.advised.File.Queues, isUnseen):

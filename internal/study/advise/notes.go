@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -61,6 +62,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 	if a.harmsOnTheWay() {
 		notes.Add(notice.Doubt(makeTogether, "Make these changes together, because a delay rises if you make only the first changes."))
 	}
+	notes.Add(a.FirstKueueNotes()...)
 	notes.Add(a.OwnerNotes()...)
 	notes.Add(a.lossNote())
 	if more := a.After.Discarded - a.Before.Discarded; more >= 0.5 {
@@ -280,6 +282,7 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 			ruledOut = append(ruledOut, u.Name)
 		case string(fairShareSeemsOn):
 			notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))
+		case file.Or(a.Recommendation, metrics.Recommendation{}).WithoutKueue: // ranking.DeclinedNotes has it
 		default:
 			notes.Add(note("The search left out %s, because %s.", u.Name, u.Reason))
 		}

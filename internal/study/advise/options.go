@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
@@ -16,6 +16,8 @@ type option struct {
 	*levers.Setup
 	levers []string // with their prerequisites, in the order of Names
 	steps  []*step  // that make them
+
+	packsWithKueue bool // it installs Kueue for pods that kube-scheduler spreads, and that could be packed
 
 	once, replayed *trial        // nil until it has had its first replay, and the later ones
 	reached        time.Duration // the highest ceiling at which its first replay has stopped, or 0
@@ -51,24 +53,12 @@ func (s *search) twoLeversFrom(o *option) (near []*option) {
 	return possible(near)
 }
 
-// possible returns each setup once, and none that has both a shorter and a longer timeout.
+// possible returns each setup once, and none that has both a shorter and a longer timeout. It also leaves out packing beside a
+// first Kueue, which chooses the nodes itself.
 func possible(all []*option) []*option {
-	return lists.Filter(lists.Distinct(all), func(o *option) bool { return !o.has("timeout") || !o.has("longer-timeout") })
-}
-
-// keepsRequiredTopology reports whether an option respects the topology that some jobs require. A move to Kueue without
-// topology does not: the simulated Kueue would gain by splitting such a job, while the real one would never admit it.
-func (s *search) keepsRequiredTopology(o *option) bool {
-	if !o.has(levers.GangAdmission) {
-		return true
-	}
-
-	ignored := o.NotesOn(o.Policies[0]).IgnoredSettings()
-	if !slices.Contains(ignored, notice.RequiredTopology) {
-		return true
-	}
-	s.leaveOut(levers.GangAdmission, "some jobs require a topology, so it is tried only together with "+levers.Topology)
-	return false
+	return lists.Filter(lists.Distinct(all), func(o *option) bool {
+		return !(o.has("timeout") && o.has("longer-timeout")) && !(o.has(levers.Packing) && o.FirstKueue != nil)
+	})
 }
 
 func (s *search) switchable(o *option) []string {
@@ -109,6 +99,7 @@ func (s *search) optionOf(names []string) *option {
 	}
 
 	if s.options[o.Key] == nil {
+		o.packsWithKueue = o.FirstKueue != nil && !o.has(levers.Packing) && s.today.Policy().Placement() == "spreads" && !study.PodsFillNodes(s.today.Config)
 		s.options[o.Key] = o
 	}
 	return s.options[o.Key]

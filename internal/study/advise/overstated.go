@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hangs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
@@ -18,6 +19,10 @@ import (
 func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 	hasLoggedScheduler := len(s.today.Record.Changes) == 0
 	if o == s.today || !s.today.Config.HasRecordedWaits() || !hasLoggedScheduler || !record.MayBeInPlace(o.levers) {
+		return false, nil
+	}
+
+	if admitsGangs := o.has(levers.GangAdmission) || o.has(levers.NativeGangs); admitsGangs && s.logShowsHangs() {
 		return false, nil
 	}
 
@@ -52,6 +57,19 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 		return false, err
 	}
 	return metrics.ScoreSeconds(changed.replayed.delays())*changed.price() >= realScore, nil
+}
+
+// logShowsHangs reports whether the pods of the log have at least a quarter of the GPU-hours that gangs hold in today's replay. The
+// cluster then cannot be starting only whole gangs already.
+func (s *search) logShowsHangs() bool {
+	var measured hangs.Tally
+	c, held := s.today.Config, s.today.Recorded().Held
+	for i := 0; len(held) > 0 && i < c.NumJobs(); i++ {
+		j := c.Job(i)
+		measured.Add(&j, held[j.Row])
+	}
+	replayed, _ := s.today.replayed.run.Metrics.Get(metrics.HeldHours)
+	return measured.Hung > 0 && 4*measured.GPUHours >= replayed
 }
 
 // withoutWhatIfs returns the settings that give a file the demand, the nodes and the rules of its log, or nil if it has those.

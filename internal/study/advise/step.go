@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -23,7 +24,7 @@ var errForbidden = errors.New("forbidden")
 // errForbidden, a refusal, or that of the changed scenario.
 func (q *Question) apply(name string, from *levers.Setup) (*step, error) {
 	c := levers.LookUp(name, from.Policy().Root())
-	if c == nil {
+	if c == nil || from.WaitsForKueue(name) {
 		return nil, nil
 	}
 	st := &step{name: name, to: from}
@@ -52,9 +53,14 @@ func (q *Question) apply(name string, from *levers.Setup) (*step, error) {
 		if err != nil {
 			return nil, err
 		}
+		st.to.FirstKueue = cmp.Or(e.FirstKueue, st.to.FirstKueue)
 		st.edits = append(st.edits, e)
 	}
-	if slices.ContainsFunc(q.Forbid, func(f string) bool { return f == name || slices.Contains(st.includes, f) }) {
+	addsLevels := name == levers.Locality && st.to.FirstKueue != nil // all that is left of topology, since a first Kueue has a Topology of hosts
+	isForbidden := func(f string) bool {
+		return f == name || slices.Contains(st.includes, f) || f == levers.Topology && addsLevels
+	}
+	if slices.ContainsFunc(q.Forbid, isForbidden) {
 		return nil, errForbidden
 	}
 	if err := refuseHalt(from, st.to); err != nil {

@@ -2,6 +2,7 @@ package advise
 
 import (
 	"cmp"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
+	"github.com/gangplan/gangplan/internal/study/firstkueue"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -39,6 +41,11 @@ func CheckOut(dir, policy string) error {
 			files = append(files, staging.File{Name: name})
 		}
 	}
+	for _, name := range firstKueueNames(dir) {
+		if policy == KubeScheduler {
+			files = append(files, staging.File{Name: name})
+		}
+	}
 	return staging.CheckWrite(dir, files...)
 }
 
@@ -50,15 +57,22 @@ func (a *Answer) Save(dir, command string, input *staging.Draft, pages ...stagin
 	if err != nil {
 		return nil, "", err
 	}
-	names = lists.Map(files, func(f staging.File) string { return f.Name })
+	for _, f := range files {
+		if strings.HasPrefix(filepath.ToSlash(f.Name), firstkueue.Folder+"/") {
+			f.Name = firstkueue.Folder + "/"
+		}
+		names = lists.AppendNew(names, f.Name)
+	}
 	slices.Reverse(files) // an undo arrives before its script, and the answer after both
-	earlier, err = staging.WriteKeeping(dir, WayBack(""), input.With(append(files, pages...)), outdated...)
+	earlier, err = staging.WriteKeeping(dir, WayBack(dir, ""), input.With(append(files, pages...)), outdated...)
 	return names, earlier, err
 }
 
-// WayBack names the files in a folder that a later answer must not destroy. Once the user has applied a change, its undo may be
+// WayBack names the files in a folder below dir that a later answer must not destroy. Once the user has applied a change, its undo may be
 // the only record of the old settings.
-func WayBack(folder string) staging.Keep { return staging.Keep{Folder: folder, Names: schedulerFiles} }
+func WayBack(dir, folder string) staging.Keep {
+	return staging.Keep{Folder: folder, Names: slices.Concat(schedulerFiles, firstKueueNames(filepath.Join(dir, folder)))}
+}
 
 // Files returns the files of the answer for a folder, and the names of the scheduler's files that are not among them.
 func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.File, outdated []string, err error) {
@@ -72,6 +86,15 @@ func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.F
 	if err != nil {
 		return nil, nil, err
 	}
+	var ofKueue []staging.File
+	if writes, _ := a.WritesFirstKueue(); writes && withPatches {
+		if ofKueue, err = a.firstKueueFiles(); err != nil {
+			return nil, nil, err
+		}
+		if advised, err = a.advised.FirstKueue.Naming(advised); err != nil {
+			return nil, nil, err
+		}
+	}
 	source, err := advised.Relocated(a.advised.Inputs, a.dir, dir)
 	if err != nil {
 		return nil, nil, err
@@ -84,11 +107,18 @@ func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.F
 			outdated = append(outdated, name)
 		}
 	}
-	return files, outdated, nil
+	for _, name := range firstKueueNames(dir) {
+		if !slices.ContainsFunc(ofKueue, func(f staging.File) bool { return f.Name == name }) {
+			outdated = append(outdated, name)
+		}
+	}
+	return append(files, ofKueue...), outdated, nil
 }
 
-// FileNames returns all names that Files may use.
-func FileNames() []string { return append([]string{File, ScenarioFile}, schedulerFiles...) }
+// FileNames returns all names that Files may have used in a folder.
+func FileNames(dir string) []string {
+	return slices.Concat([]string{File, ScenarioFile}, schedulerFiles, firstKueueNames(dir))
+}
 
 // AdvisedFile returns the scenario after the changes. It keeps the match from before them, by which size
 // corrects its waits. It drops what the import saw, which the changes outdate, so that a further script
@@ -123,7 +153,7 @@ func (a *Answer) schedulerFile(name string) []byte {
 		return a.linesOf(name)
 	}
 	comments := a.linesOf(levers.KueueFile)
-	if comments == nil {
+	if comments == nil || a.InstallsKueue() {
 		return nil
 	}
 	script, undo := a.kueueScripts(string(comments))
@@ -217,5 +247,9 @@ func (a *Answer) MarshalJSON() ([]byte, error) {
 
 // ChangeFiles returns the names of the files that Files writes for the scheduler.
 func (a *Answer) ChangeFiles() []string {
-	return lists.Filter(schedulerFiles, func(name string) bool { return a.schedulerFile(name) != nil && !a.withholdsPatches })
+	names := lists.Filter(schedulerFiles, func(name string) bool { return a.schedulerFile(name) != nil && !a.withholdsPatches })
+	if writes, _ := a.WritesFirstKueue(); writes {
+		names = append(names, firstkueue.Readme)
+	}
+	return names
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
+	"github.com/gangplan/gangplan/internal/study/firstkueue"
 )
 
 // trialOf returns a trial with two delays in hours, in which the queues a and b leave some GPU-hours undone.
@@ -90,8 +91,8 @@ func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
 	}
 }
 
-// Kueue alone would end the blocking at the lowest price, but only by ignoring the rack.
-func TestJobsThatRequireATopologyGetKueueOnlyWithIt(t *testing.T) {
+// Kueue would admit no job that requires a rack to a Topology of hosts.
+func TestJobsThatRequireARackGetAFirstKueueWithRacks(t *testing.T) {
 	f := parse(t, `cluster: {synthetic: {racks: 2, hosts: 1, gpus: 8}}
 replays: 1
 podCreation: interleaved
@@ -101,8 +102,9 @@ workload:
   - {id: alone, count: 100, submitEvery: 10h, gpus: 8, duration: 1h, topology: {required: rack}}
   - {id: gang, count: 2, submit: 902h, gpus: 16, duration: 1h}
 `)
-	changes := find(t, ask(f, ".", "per-pod")).Recommendation.Changes
-	if slices.Contains(changes, levers.GangAdmission) && !slices.Contains(changes, levers.Topology) {
-		t.Errorf("changes = %q, which ignore the required rack", changes)
+	q := ask(f, ".", "per-pod")
+	a := must(find(t, q).Require(t.Context(), q, []string{levers.GangAdmission}))
+	if got := a.advised.FirstKueue.Levels; !slices.ContainsFunc(got, func(l firstkueue.Level) bool { return l.Name == "rack" }) {
+		t.Errorf("the Topology has the levels %v, want the rack among them", got)
 	}
 }

@@ -92,7 +92,7 @@ func (p *Plan) differences(hasChanges bool, nodes int) string {
 
 // labelOf is differences for any changes.
 func (p *Plan) labelOf(changes []string, nodes int) string {
-	nouns := lists.Map(changes, ranking.ChangeNoun)
+	nouns := ranking.ChangeNouns(p.Input.Policy, changes)
 	if p.WhatIf != nil {
 		nouns = slices.Insert(nouns, 0, answer.BaseLabel(true))
 	}

@@ -83,7 +83,7 @@ func rowsIn(d *report.Document) string {
 func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 	// A what-if is replayed here only if it makes the decisions of a step.
 	for today, want := range map[string]string{
-		"per-pod":       "kube-scheduler, packing, Kueue with packing, Kueue with packing and topology, Kueue",
+		"per-pod":       "kube-scheduler, packing, Kueue",
 		"gang":          "Kueue, packing, packing and topology",
 		"gang-topology": "Kueue with topology",
 		"backfill":      "backfill, kube-scheduler (once), Kueue (once), Kueue with topology",
@@ -102,7 +102,7 @@ func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
-	const want = "kube-scheduler, packing, Kueue with packing, Kueue with topology, Kueue, backfill"
+	const want = "kube-scheduler, packing, Kueue, Kueue with topology, backfill"
 	if got := rowsIn(d); got != want || d.Today.Policy != "per-pod" || d.Recommendation.Policy != "per-pod" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
 		t.Errorf("the rows are %q, and today is %+v", got, d.Today)
 	}

@@ -135,7 +135,7 @@ func (r briefing) asOption(row answer.Row, s *Setup, m *Measure, isPurchase bool
 	case isPurchase:
 		held := lists.Filter(r.axes(), func(d *Dimension) bool { return d.Role != SizeRole })
 		differences := lists.Map(r.changedOn(s, held), func(d *Dimension) string { return d.Phrase(s) })
-		label := answer.SizeLabel(lists.Map(row.Changes, ranking.ChangeNoun), row.Nodes-r.Chosen.Cells[0].Nodes)
+		label := answer.SizeLabel(ranking.ChangeNouns(row.Policy, row.Changes), row.Nodes-r.Chosen.Cells[0].Nodes)
 		row.Name = "With " + cmp.Or(label, "today's nodes")
 		if differences != nil {
 			row.Name += ", at " + text.List(differences)
@@ -176,7 +176,7 @@ func (r briefing) addNeeds(own *answer.Review) {
 
 		condition, what := d.condition(s, "the "+d.Title), "Have "+r.sizeAxes().phrase(s)+" in all"
 		if changes := r.changesOf(s); len(changes) > 0 {
-			what += ", with " + text.List(lists.Map(changes, ranking.ChangeNoun))
+			what += ", with " + text.List(ranking.ChangeNouns(r.recommendation().Policy, changes))
 		}
 		own.Needs = append(own.Needs, answer.Step{When: condition, What: what + "."})
 	}

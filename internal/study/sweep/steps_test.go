@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -126,8 +127,8 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, both, "nodes=2,4")
 	wantWorth(t, s, 0, 2)
-	if changes := reviewOf(s).recommendation().Changes; len(changes) != 2 {
-		t.Errorf("changes = %v, want packing and gang admission", changes)
+	if changes := reviewOf(s).recommendation().Changes; !slices.Equal(changes, []string{"gang-admission"}) {
+		t.Errorf("changes = %v, want only gang admission, since that Kueue packs too", changes)
 	}
 }
 

@@ -49,7 +49,7 @@ var candidates = []Candidate{
 
 	{NativeGangs, perPod, nil, useNativeGangs},
 
-	{"gang-admission", mayGetKueue, nil, admitWithKueue},
+	{"gang-admission", mayGetKueue, nil, installKueue},
 	{"gang-admission", volcano, nil, addVolcanoGangs},
 	{"gang-admission", yunikorn, nil, addTaskGroups},
 

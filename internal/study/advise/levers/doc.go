@@ -11,8 +11,8 @@
 // Begin with candidates.go, setup.go and edit.go.
 //
 //   - The levers of each scheduler: kubescheduler.go, nativegang.go, kueue.go, volcano.go, yunikorn.go, slurm.go and
-//     backfill.go. kueue_timeout.go, kueue_topology.go and slurm_users.go have single levers, and kueue_podrules.go finds
-//     the jobs that topology would stall.
+//     backfill.go. kueue_timeout.go, kueue_topology.go, userlimit.go and slurm_users.go have single levers, and kueue_podrules.go finds
+//     the jobs that topology would stall. firstkueue.go installs Kueue where kube-scheduler runs alone.
 //   - Shared quota: queues.go lets the queues borrow, bans.go keeps the limits that are bans, and limits.go reads
 //     those of Volcano, YuniKorn and backfill. quotas.go gives them the GPUs without a quota.
 //   - For a real cluster: instructions.go writes the commands, and rewrites.go edits the text of a configuration.

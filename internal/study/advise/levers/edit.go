@@ -42,11 +42,11 @@ type Edit struct {
 	Lines     []Passage // tell an administrator how to make the change
 	UndoLines []Passage // and how to take it back
 
-	// Patch adds a change of Kueue to the script of a cluster that an import has seen. Only installing
-	// Kueue, a setting of jobs that no import is advised, and quotas whose place the import lacks, have none.
+	// Patch adds a change of Kueue to the script of a cluster that an import has seen. A setting of jobs that no
+	// import is advised, and quotas whose place the import lacks, have none.
 	Patch func(p *kueuescript.Plan, seen *file.Seen)
-	// InstallsKueue says that the edit moves the site to Kueue.
-	InstallsKueue bool
+	// FirstKueue is nil unless the edit installs Kueue, or changes a Kueue that an earlier edit installs.
+	FirstKueue *FirstKueue
 	// ExpectsNoPreemption says that the edit evicts no job only as long as no queue preempts.
 	ExpectsNoPreemption bool
 

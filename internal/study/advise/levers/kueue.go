@@ -40,32 +40,6 @@ func (s *Setup) SeenQueue(name string) file.SeenQueue {
 	return file.SeenQueue{}
 }
 
-// admitWithKueue moves a site from kube-scheduler to Kueue. The edit has no patch, because the objects of a Kueue that is
-// yet to be installed are the site's to design.
-func admitWithKueue(s *Setup) *Edit {
-	if s.Policy().Root() != "per-pod" {
-		return nil
-	}
-	return installKueue(s)
-}
-
-func installKueue(s *Setup) *Edit {
-	policy, canMove := s.Policy().On("gang")
-	if !canMove {
-		return s.cannotMove("gang")
-	}
-	e := &Edit{Text: "Admit each job whole, against the quota of its queue, with Kueue.", InstallsKueue: true}
-	e.set(policy, "policies[0].name")
-	if _, given := s.Policy().Params["preemption"]; given {
-		e.set("null", "policies[0].preemption")
-	}
-	e.setParam("podPreemption", s.param("preemption")) // kube-scheduler stays as it is
-	e.say("Install Kueue, with a ResourceFlavor for the nodes and a ClusterQueue for each queue of scenario.yaml, or one with " +
-		"the whole cluster if it lists none. Each job then needs the label kueue.x-k8s.io/queue-name, with the name of a " +
-		"LocalQueue in its namespace that points to its ClusterQueue. To undo this, submit jobs without the label.")
-	return e
-}
-
 const (
 	strictFIFO     = "StrictFIFO"
 	bestEffortFIFO = "BestEffortFIFO"
@@ -171,6 +145,10 @@ func hasOnlyUnlimitedJobs(s *Setup) bool {
 func borrowWithKueue(s *Setup) *Edit {
 	if hasOnlyUnlimitedJobs(s) {
 		return nil
+	}
+
+	if s.FirstKueue.HasFiles() {
+		return liftResourceQuotas(s)
 	}
 
 	e := &Edit{Text: borrowingText}

@@ -3,7 +3,6 @@ package levers
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/firstkueue"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -26,29 +26,11 @@ const (
 // manifests count as imported, but their labels are made up.
 func (s *Setup) hasRealLabels() bool {
 	for label := range s.File.Cluster.LevelLabels {
-		if isMadeUp(label) {
+		if strings.HasPrefix(label, file.MadeUpLabelPrefix) {
 			return false
 		}
 	}
 	return s.File.Cluster.Imported
-}
-
-func isMadeUp(label string) bool { return strings.HasPrefix(label, file.MadeUpLabelPrefix) }
-
-// levelLabels returns the node label of each level above the host, and whether all are known.
-func (s *Setup) levelLabels() (labels []string, known bool) {
-	c, given := s.Config.Cluster, s.File.Cluster.LevelLabels
-	names := slices.Sorted(maps.Keys(given))
-	known = true
-	for _, level := range c.Levels[:c.HostLevel()] {
-		at := slices.IndexFunc(names, func(label string) bool { return given[label] == level && !isMadeUp(label) })
-		if at < 0 {
-			labels, known = append(labels, level), false
-			continue
-		}
-		labels = append(labels, names[at])
-	}
-	return labels, known
 }
 
 // listedFlavors returns the positions of the flavors that some queue lists.
@@ -77,7 +59,7 @@ func enableTAS(s *Setup) *Edit {
 	if !canMove {
 		return s.cannotMove("gang-topology")
 	}
-	labels, known := s.levelLabels()
+	labels, known := s.LevelLabels()
 	levels := append(slices.Clone(labels), hostnameLabel)
 	if why := cmp.Or(s.whyQueuesStallWithTAS(), s.whyFlavorsStallWithTAS(levels), s.whyPodsStallWithTAS()); why != "" {
 		return refuse("%s, and a flavor's topologyName cannot be patched back", why)
@@ -87,8 +69,8 @@ func enableTAS(s *Setup) *Edit {
 	e.risk(Irreversible, "This cannot be undone: Kueue freezes the topologyName, nodeLabels and tolerations of each flavor, "+
 		"and then admits jobs only to nodes that exist, so a pool no longer grows for them.")
 	e.riskPreemption(s)
-	if len(labels) == 0 && s.Seen() != nil {
-		e.Caveat = "The Topology has no level above the host, and can get none later: if the nodes have racks, import them with --levels first."
+	if release, _ := kueueversion.Lookup(s.File.Kueue); len(labels) == 0 && s.Seen() != nil && (s.Seen().Configuration == nil || release.Minor < "0.20") { // without its manager, the release is a guess
+		e.Caveat = "The Topology has no level above the host, and before Kueue 0.20 it can get none later: if the nodes have racks, import them with --levels first."
 	}
 	e.set(policy, "policies[0].name")
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
@@ -250,9 +232,9 @@ func flavorsOfQueues(seen *file.Seen) map[string][]string {
 }
 
 // gainsFromLocality reports whether the jobs could ask for a domain above the host, and run faster in
-// one. The jobs of an imported cluster state their own topology, which no setting of it changes.
+// one. The jobs of an imported cluster that has Kueue state their own topology, which no setting of it changes.
 func (s *Setup) gainsFromLocality() bool {
-	return !s.File.Cluster.Imported && metrics.GainsFromOneDomain(s.Config)
+	return (!s.File.Cluster.Imported || s.FirstKueue != nil) && metrics.GainsFromOneDomain(s.Config)
 }
 
 const localityText = "Let jobs prefer the smallest network domain that holds them."
@@ -272,7 +254,10 @@ func preferTopology(s *Setup) *Edit {
 	}
 	e := &Edit{Text: localityText, Caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "preferred-for-gangs")
-	labels, _ := s.levelLabels()
+	if s.FirstKueue != nil {
+		return s.redesigned(e, func(o *firstkueue.Options) { o.Locality = true })
+	}
+	labels, _ := s.LevelLabels()
 	e.say("Annotate the pod template of each job of several pods with kueue.x-k8s.io/podset-preferred-topology, whose value is the node label " +
 		"of the level " + labels[len(labels)-1] + ". To undo this, remove the annotation.")
 	return e

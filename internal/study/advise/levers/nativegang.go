@@ -3,6 +3,7 @@ package levers
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -174,15 +175,17 @@ func borrowBesideNativeGangs(s *Setup) *Edit {
 		return nil
 	}
 
-	install := installKueue(s)
+	install := &Edit{}
+	install.moveToKueue(s, "gang")
 	for _, name := range []string{"requiredLevel", "disruptionMode", "podFailurePolicy"} {
 		if _, isGiven := s.Policy().Params[name]; isGiven {
 			install.set("null", "policies[0].%s", name)
 		}
 	}
 	install.setParam("kubernetes", s.param("kubernetes"))
-	e.Text, e.InstallsKueue, e.Patch = "Install Kueue. "+e.Text, true, nil
-	e.Sets, e.Lines = slices.Concat(install.Sets, e.Sets), slices.Concat(install.Lines, e.Lines)
+	e.Text, e.Sets = "Install Kueue. "+e.Text, slices.Concat(install.Sets, e.Sets)
+	e.Patch, e.Lines = nil, nil
+	e.Caveat = strings.TrimSpace(e.Caveat + " gangplan writes no files for a Kueue beside native gangs, and scenario.yaml has its queues.")
 	if e.Action == "" {
 		e.Action = "install Kueue and let the queues borrow"
 	}
@@ -213,7 +216,7 @@ func requireDomain(s *Setup) *Edit {
 	e.setParam("requiredLevel", level)
 
 	key := "LABEL"
-	if labels, areKnown := s.levelLabels(); areKnown {
+	if labels, areKnown := s.LevelLabels(); areKnown {
 		key = labels[len(labels)-1]
 	}
 

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/study/firstkueue"
 )
 
 // candidatePaths has the fields of a scenario that each candidate may set under any scheduler, and the switches that stand for
@@ -11,7 +13,7 @@ import (
 var candidatePaths = map[string][]string{
 	"packing":         {"policies", "packing"},
 	"native-gangs":    {"policies", "policy"},
-	"gang-admission":  {"policies", "policy"},
+	"gang-admission":  append([]string{"policies", "policy", "facts", "resources", "workload.queues"}, firstkueue.ReplacedFields()...),
 	"topology":        {"policies", "policy", "cluster.topology", "flavors", "slurm.topology"},
 	"locality":        {"policies"},
 	"strategy":        {"policies", "queues.strategy", "slurm.scheduler.type"},

@@ -17,7 +17,12 @@ import (
 // raiseQuotas gives the queues the GPUs that no quota covers. It returns nil if an earlier change has lifted the limits that
 // it would raise.
 func raiseQuotas(s *Setup) *Edit {
-	if s.QuotaGap == nil || s.QuotaGap.Raises == nil || !s.QuotaGap.RemainsIn(s.Scenario) {
+	switch {
+	case s.QuotaGap == nil || s.QuotaGap.Raises == nil:
+		return nil
+	case s.FirstKueue.HasFiles():
+		return raiseInFirstKueue(s)
+	case !s.QuotaGap.RemainsIn(s.Scenario):
 		return nil
 	}
 

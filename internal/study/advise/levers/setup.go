@@ -53,6 +53,8 @@ type Setup struct {
 	hadResourceQuotas bool
 	// QuotaGap is that of today's setup, so that the same quotas are raised whatever else changes. It is nil if no raise helps.
 	QuotaGap *quotagap.Gap
+	// FirstKueue is nil unless the changes move the site from kube-scheduler to Kueue.
+	FirstKueue *FirstKueue
 }
 
 // Policy returns the one policy of the setup.
@@ -95,7 +97,7 @@ func (s *Setup) With(resolve Resolver, sets []Setting) (*Setup, error) {
 	}
 	resolved, f, err := resolve(overrides)
 	hasResourceQuotas := s.Scenario != nil && s.HasResourceQuotas(s.Policy()) // the first setup is made from an empty one
-	return &Setup{resolved, f, overrides, key, s.hadResourceQuotas || hasResourceQuotas, s.QuotaGap}, err
+	return &Setup{resolved, f, overrides, key, s.hadResourceQuotas || hasResourceQuotas, s.QuotaGap, s.FirstKueue}, err
 }
 
 // OnlyPolicy returns the settings that leave a scenario only one policy, which is then policies[0] and today's.
