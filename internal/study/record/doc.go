@@ -21,7 +21,7 @@
 //   - Quotas: evidence.go collects what a log shows of one group's limit, from which quotas.go and peaks.go derive
 //     the quotas. lowered.go finds one that has fallen. modelquotas.go names those of single GPU models, otherquotas.go joins stated and inferred ones, and
 //     beyondquotas.go finds a tier that runs beyond them. sharedlimit.go offers one limit on all jobs, and
-//     statedlimit.go finds one that the site has stated. workparts.go has the test by which inferred quotas stay, and userquotas.go the limits for users.
+//     statedlimit.go finds one that the site has stated. workerror.go has the test by which inferred quotas stay, and userquotas.go the limits for users.
 //   - Nodes: hosts.go reads them from a log, pools.go divides them into pools, and poolnodes.go puts those on a
 //     scenario. hardware.go finds the partitions that are named for GPU models.
 //   - What qualifies an answer: notes.go doubts the load, premises.go finds what advice takes for granted, and
