@@ -95,7 +95,10 @@ func (m *Manifests) beforeKueue() BeforeKueue {
 			keepFirst(&b.OtherScheduler, scheduler)
 		}
 	}
-	for _, limit := range m.dump.quotaLimits {
+	for _, limit := range slices.Concat(m.dump.quotaLimits, m.dump.scopedLimits) {
+		if limit.Resource == "storage" { // of claims, and not of pods
+			continue
+		}
 		limit.Used = new(m.foreignUse[[2]string{limit.Namespace, limit.Resource}])
 		b.Limits = append(b.Limits, limit)
 	}

@@ -73,11 +73,12 @@ type Dump struct {
 	expiry         expiry
 	history        history
 	lags           lags
-	schedulers     []string      // that the pods name
-	beforeKueue    BeforeKueue   // as far as the objects have been read
-	hasVolcanoJobs bool          // whose pods name none, and so get Volcano's
-	packer         decode.Packer // of the nodes that are kept
-	recentPods     [][]PodSpec   // see sharedPods
+	schedulers     []string           // that the pods name
+	beforeKueue    BeforeKueue        // as far as the objects have been read
+	scopedLimits   []stuck.QuotaLimit // of the ResourceQuotas whose scope is not evaluated; each has an empty list of PriorityClasses
+	hasVolcanoJobs bool               // whose pods name none, and so get Volcano's
+	packer         decode.Packer      // of the nodes that are kept
+	recentPods     [][]PodSpec        // see sharedPods
 	podRules       []PodRule
 	nativeGangs    string // see Demand.NativeGangs
 	native         nativeIndex

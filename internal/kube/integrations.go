@@ -27,6 +27,8 @@ func integrationOf(o *Object) string {
 		return JobIntegration
 	case kind == "pod", o.group() == "apps" && (kind == "deployment" || kind == "statefulset"):
 		return kind
+	case o.Kind == "MPIJob" && o.APIVersion != "kubeflow.org/v2beta1": // the training operator's own MPIJob has no integration
+		return ""
 	case slices.Contains(integratedKinds, o.Kind) && kindIn(jobKinds, o) != nil:
 		return o.group() + "/" + kind
 	}

@@ -31,6 +31,9 @@ func (d *Dump) noteResourceQuota(o *Object) {
 
 	scopes := decode.Items(decode.Child(o.node, "spec", "scopes"))
 	selectors := decode.Items(decode.Child(o.node, "spec", "scopeSelector", "matchExpressions"))
+	if _, isEvaluated := priorityClassesOfQuota(o); !isEvaluated {
+		d.scopedLimits = append(d.scopedLimits, limitsOf(o, []string{})...)
+	}
 	q := namespaceQuota{namespace: cmp.Or(o.Namespace, "default"), hard: map[string]string{}, isScoped: len(scopes)+len(selectors) > 0}
 	for _, m := range decode.Members(decode.Child(o.node, "spec", "hard")) {
 		if isComputeLimit(m.Key.Value) {

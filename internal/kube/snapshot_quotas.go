@@ -23,7 +23,11 @@ func quotaLimitsOf(o *Object) []stuck.QuotaLimit {
 	if !isEvaluated {
 		return nil
 	}
+	return limitsOf(o, classes)
+}
 
+// limitsOf is quotaLimitsOf whatever the scope.
+func limitsOf(o *Object, classes []string) []stuck.QuotaLimit {
 	var onAccelerators, others []stuck.QuotaLimit
 	for _, m := range decode.Members(decode.Child(o.node, "spec", "hard")) {
 		key := strings.Clone(m.Key.Value)

@@ -131,3 +131,13 @@ func ShareReady(s sim.StartUp, pods int32, elapsed time.Duration) float64 {
 	}
 	return sum / points
 }
+
+// SlowestStartup returns the longest time that the pods of some job take from their binding to their start, as far as the jobs state that.
+func (s *Scenario) SlowestStartup() (slowest time.Duration) {
+	for i := range s.Config.NumJobs() {
+		if s.Config.Template(i).Startup > 0 { // a template has only the sign
+			slowest = max(slowest, time.Duration(s.Config.Job(i).Startup))
+		}
+	}
+	return slowest
+}

@@ -167,7 +167,8 @@ func TestTheFirstKueueAvoidsEachTrap(t *testing.T) {
 		"a node without the zone, which is reserved": {dump: reserved.dump(), holds: func(f *file.File) bool {
 			return f.Flavors[0].TopologyLabels == nil && f.Flavors[0].Tolerations == nil
 		}},
-		"a service": {dump: madeUpSite{}.dump(service("serving", "")), holds: func(f *file.File) bool { return len(f.LocalQueues) == 4 }},
+		"slices of a GPU": {dump: strings.Replace(madeUpSite{}.dump(), "rdma/hca: 64", "nvidia.com/mig-1g.10gb: 7", 1)},
+		"a service":       {dump: madeUpSite{}.dump(service("serving", "")), holds: func(f *file.File) bool { return len(f.LocalQueues) == 4 }},
 		"slow images": {dump: madeUpSite{pull: map[string]int{"vision": 40}}.dump(), holds: func(f *file.File) bool {
 			return f.WaitForPodsReady.Timeout.String() == file.Duration(80*60e9).String()
 		}},
@@ -195,7 +196,7 @@ func TestTheFirstKueueAvoidsEachTrap(t *testing.T) {
 			if f := expectPromiseKept(t, "advice", a); c.holds != nil && !c.holds(f) {
 				t.Errorf("got the objects\n%s%s", read(t, "advice/kueue/1-configuration.yaml"), read(t, "advice/kueue/2-queues.yaml"))
 			}
-			if c.flags != "--require borrowing" && name != "a label on a Job that has ended" { // the gate cannot know that the quota or the label goes
+			if name != "a label on a Job that has ended" { // the gate cannot know that the label goes
 				write(t, "empty.yaml", "\n")
 				gangplan(t, exitOK, words("check --before empty.yaml --after advice/kueue --trace dump --set replays=1")...)
 			}
@@ -229,7 +230,8 @@ func TestNoFilesAreWrittenWhereKueueCouldDoHarm(t *testing.T) {
 		"preemptionPolicy: Never": mixed.dump(urgentClass, priorityClass("patient", 50, "Never")),
 		"DRA": withSpec("resourceClaims: [{name: nic, resourceClaimTemplateName: nic}], ").dump(`{apiVersion: resource.k8s.io/v1, kind: ResourceClaimTemplate,
  metadata: {name: nic, namespace: vision}, spec: {spec: {devices: {requests: [{name: c, exactly: {deviceClassName: compute-domain-default-channel.nvidia.com}}]}}}}`),
-		"60 pods": site.dump(endedJob("research", "", "", "nvidia.com/gpu: 1", 60)),
+		"kube-system":    strings.ReplaceAll(site.dump(), `"pretrain"`, "kube-system"),
+		"research/extra": site.dump(endedJob("research", "", "", "nvidia.com/gpu: 1", 60)),
 	} {
 		t.Run(named, func(t *testing.T) {
 			a := adviseOn(t, dump, "--accept-load", "--policy", "kube-scheduler")
@@ -237,9 +239,17 @@ func TestNoFilesAreWrittenWhereKueueCouldDoHarm(t *testing.T) {
 			if why := a.Recommendation.WithoutKueue; !strings.Contains(why, named) || err == nil || !notice.List(a.Findings).Has(ranking.NoKueue) {
 				t.Fatalf("got the refusal %q and the changes %v, want no files and a note that names %s", why, advise.NamesOf(a.Changes), named)
 			}
-			_, message := gangplan(t, exitUsage, words("advise dump --accept-load --policy kube-scheduler --set replays=1 --require gang-admission --out forced")...)
-			if _, err := os.Stat("forced/kueue"); err == nil || !strings.Contains(message, named) {
-				t.Errorf("with --require, got %q, want the same refusal and no files", message)
+
+			// A log in place of the dump's jobs hides nothing that the dump has shown.
+			write(t, "log.csv", madeUpLog())
+			for _, jobs := range []string{"", " --trace log.csv"} {
+				if jobs != "" && named == "kube-system" { // only the replayed jobs have their GPU time by namespace
+					continue
+				}
+				_, message := gangplan(t, exitUsage, words("advise dump --accept-load --policy kube-scheduler --set replays=1 --require gang-admission --out forced"+jobs)...)
+				if _, err := os.Stat("forced/kueue"); err == nil || !strings.Contains(message, named) {
+					t.Errorf("with --require%s, got %q, want the same refusal and no files", jobs, message)
+				}
 			}
 		})
 	}
@@ -249,13 +259,50 @@ func TestAServiceOfAHigherPriorityIsNoReasonAgainstKueue(t *testing.T) {
 	expectPromiseKept(t, "advice", adviseOn(t, urgentVision.dump(urgentClass, service("serving", "priority: 1000, ")), "--require", "gang-admission", "--accept-load"))
 }
 
-func TestALogAloneGetsFilesThatReachNoRealJob(t *testing.T) {
-	t.Chdir(t.TempDir())
+// madeUpLog has the jobs of the plain madeUpSite as a table.
+func madeUpLog() string {
 	log := "id,submit_seconds,duration_seconds,pods,gpus_per_pod,tenant\n"
 	for _, j := range (madeUpSite{}).jobs() {
-		log += fmt.Sprintf("%s,%d,%d,%d,%d,%s\n", j.name, 60*j.submit, 60*j.run, j.pods, j.gpus, strings.Replace(j.team, "research", "default", 1))
+		log += fmt.Sprintf("%s,%d,%d,%d,%d,%s\n", j.name, 60*j.submit, 60*j.run, j.pods, j.gpus, j.team)
 	}
-	write(t, "log.csv", log)
+	return log
+}
+
+func TestALogBesideADumpKeepsItsPreemptionAndItsStartUp(t *testing.T) {
+	site := urgentVision
+	site.pull = map[string]int{"vision": 40}
+	t.Chdir(t.TempDir())
+	writeDump(t, site.dump(urgentClass))
+	write(t, "log.csv", madeUpLog())
+	f := expectPromiseKept(t, "advice", adviseAgain(t, words("dump --trace log.csv --require gang-admission --accept-load")...))
+	if got := f.Queues[0].Preemption.WithinClusterQueue; got != "LowerPriority" || f.WaitForPodsReady.Timeout != file.Duration(80*60e9) || len(f.LocalQueues) != 4 {
+		t.Errorf("got the preemption %q, the timeout %s and %+v, want those of the dump alone", got, f.WaitForPodsReady.Timeout, f.LocalQueues)
+	}
+}
+
+func TestNoNodeGetsAMadeUpZone(t *testing.T) {
+	site := madeUpSite{node: func(i int) (labels, spec string) { return fmt.Sprintf(", topology.kubernetes.io/zone: z%d", i%2), "" }}
+	t.Chdir(t.TempDir())
+	writeDump(t, site.dump(fmt.Sprintf(nodeWithoutGPUs, "")))
+	_, message := gangplan(t, exitUsage, words("advise dump --set fabric=h100-ndr --set workload.models=llm --set replays=1 --require locality")...)
+	if !strings.Contains(message, "cpu-0 lacks the label topology.kubernetes.io/zone") {
+		t.Errorf("got %q, want a refusal that names the node and the label", message)
+	}
+}
+
+func TestLimitsThatTodaysReplayLacksAreNamed(t *testing.T) {
+	scoped := strings.Replace(resourceQuota("vision", "requests.nvidia.com/gpu: 16"), "spec: {", "spec: {scopes: [NotTerminating], ", 1)
+	a := adviseOn(t, madeUpSite{}.dump(scoped, resourceQuota("research", "requests.cpu: 64, requests.storage: 1Ti")), "--require", "gang-admission")
+	queues, steps := read(t, "advice/kueue/2-queues.yaml"), read(t, "advice/kueue/README.md")
+	if got := a.Recommendation.LimitedOnlyUnderKueue; !slices.Equal(got, []string{"research"}) || strings.Contains(queues, "storage") ||
+		!strings.Contains(steps, "cannot follow the limit `requests.nvidia.com/gpu`") {
+		t.Errorf("got the namespaces %v, want research, no quota of storage, and the scoped limit in the README:\n%s%s", got, queues, steps)
+	}
+}
+
+func TestALogAloneGetsFilesThatReachNoRealJob(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", strings.ReplaceAll(madeUpLog(), ",research", ",default"))
 
 	a := adviseAgain(t, words("log.csv --nodes 6x8 --policy kube-scheduler --require gang-admission")...)
 	f := expectPromiseKept(t, "advice", a)

@@ -1,10 +1,13 @@
 package kubernetes
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -12,7 +15,9 @@ import (
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/model/upstream"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -23,7 +28,7 @@ func (im *importer) recordBeforeKueue(demand *kube.Demand) {
 	if len(d.Queues) > 0 || hasQueues(demand.Scheduler) {
 		return
 	}
-	if demand.Scheduler == "default-scheduler" {
+	if cmp.Or(demand.Scheduler, "default-scheduler") == "default-scheduler" && !demand.Present.LacksPods { // only pods show services and start-ups
 		for _, kind := range demand.Kinds {
 			im.file.Seen.JobKinds = append(im.file.Seen.JobKinds, file.SeenJobKind(kind))
 		}
@@ -47,6 +52,62 @@ func (im *importer) recordBeforeKueue(demand *kube.Demand) {
 	if !reflect.ValueOf(seen).IsZero() {
 		im.file.Seen.BeforeKueue = &seen
 	}
+}
+
+// recordOwnJobs keeps what the dump's own jobs show about a first Kueue, since a log may take their place. s is the resolved scenario.
+func (im *importer) recordOwnJobs(s *scenario.Scenario) error {
+	if im.file.Seen.JobKinds == nil {
+		return nil
+	}
+	seen := file.Or(im.file.Seen.BeforeKueue, file.SeenBeforeKueue{})
+	if slowest := s.SlowestStartup(); slowest > 15*time.Minute {
+		seen.SlowestStartup = file.Duration(slowest)
+	}
+	if all := s.JobPriorities(); slices.ContainsFunc(all, func(p file.SeenJobPriority) bool { return p.Priority != 0 }) {
+		seen.Priorities = all
+	}
+
+	// The engine judges whether a job can ever fit when that arrives, so a run of one instant is enough.
+	cfg := *s.Config
+	cfg.Source, cfg.Jobs, cfg.Stable, cfg.Until, cfg.Window = nil, nil, nil, 1, sim.Window{}
+	shapes := map[string]bool{}
+	for i := range s.Config.NumJobs() {
+		if s.Config.Template(i).Pods() < 2 {
+			continue
+		}
+		j := s.Config.Job(i)
+		hasRun, shape := j.Conditions == nil || j.Conditions.StillWaiting == 0, shapeOf(&j)
+		if hasRun && !shapes[shape] {
+			shapes[shape] = true
+			cfg.Jobs = append(cfg.Jobs, workloads.Job{ID: j.ID, Queue: j.Queue, Namespace: j.Namespace, Duration: j.Duration, PodSets: j.PodSets})
+			cfg.Stable = append(cfg.Stable, uint64(i))
+		}
+	}
+	if cfg.Jobs != nil {
+		policy := s.Policies[0]
+		engine, err := sim.New(&cfg, policy.Declaration.New(policy.Params), nil)
+		if err != nil {
+			return err
+		}
+		for j, row := range engine.Run().Rows() {
+			if row.NeverFits {
+				seen.TooLarge = cmp.Or(seen.TooLarge, cfg.Jobs[j].ID)
+			}
+		}
+	}
+	if !reflect.ValueOf(seen).IsZero() {
+		im.file.Seen.BeforeKueue = &seen
+	}
+	return nil
+}
+
+// shapeOf is equal for two jobs that need the same room.
+func shapeOf(j *workloads.Job) string {
+	shape := j.Queue
+	for _, set := range j.PodSets {
+		shape += fmt.Sprint(set.Count, set.Request, set.Extended, set.Models, set.NodeSelector, set.NodeAffinity, set.Tolerations)
+	}
+	return shape
 }
 
 // autoscalerIn returns the autoscaler that has marked some node or runs in some pod, or "". A pool without GPUs counts too, since

@@ -35,6 +35,9 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 		seen.ConfigMaps = append(seen.ConfigMaps, file.SeenConfigMap(c))
 	}
 	if len(d.Queues) == 0 {
+		if err := im.recordOwnJobs(s); err != nil {
+			return err
+		}
 		if reflect.ValueOf(*seen).IsZero() {
 			im.file.Seen = nil
 		}

@@ -149,6 +149,9 @@ func (p *pair) limitsBesideKueue() (namespaces []string) {
 			continue
 		}
 		isItsQuota := func(k objectKey) bool { return k.kind == "ResourceQuota" && namespaceOf(k) == limit.Name }
+		if p.after.statesNewQuota(limit.Name) {
+			continue
+		}
 		stays := p.startsFromLog() || slices.ContainsFunc(p.after.keys(), isItsQuota)
 		queue := lists.Find(p.after.File.Queues, func(q *file.Queue) bool { return q.Name == p.after.clusterQueueOf(p.after.routes[name]) })
 		if stays && (queue == nil || mayBorrowGPUs(queue) || nominalGPUs(queue) > nominalGPUs(limit)) {
@@ -156,6 +159,30 @@ func (p *pair) limitsBesideKueue() (namespaces []string) {
 		}
 	}
 	return namespaces
+}
+
+// NewQuotaAnnotation on the LocalQueue default of a namespace says that the namespace's ResourceQuota on GPUs changes with the move
+// to Kueue. Its value is the new limit, or "none".
+const NewQuotaAnnotation = "gangplan.io/new-gpu-resourcequota"
+
+func (v *version) statesNewQuota(namespace string) bool {
+	o := v.objects[objectKey{kueueGroup, "LocalQueue", namespace, file.DefaultQueue}]
+	return o != nil && textAt(o.body, "metadata", "annotations", NewQuotaAnnotation) != ""
+}
+
+// newQuotaNotes names the namespaces whose ResourceQuotas the side after the change lacks only because the manifests say so.
+func (p *pair) newQuotaNotes() notice.List {
+	var namespaces []string
+	for _, q := range p.before.File.Queues {
+		if p.before.unlimitedQueue() != "" && p.after.statesNewQuota(q.Name) {
+			namespaces = append(namespaces, q.Name)
+		}
+	}
+	if namespaces == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt("new-resourcequotas", "the replay assumes that you raise or remove the ResourceQuotas of %s before those namespaces move to Kueue",
+		text.Few(namespaces, maxListed))}
 }
 
 func mayBorrowGPUs(q *file.Queue) bool {

@@ -281,6 +281,7 @@ func (p *pair) notes(changes []gate.FieldChange) (notes notice.List) {
 			text.Few(lists.Distinct(unused), maxListed)))
 	}
 	notes.Add(p.blockedNotes()...)
+	notes.Add(p.newQuotaNotes()...)
 	notes.Add(p.outsideNotes()...)
 	notes.Add(p.nodes.guesses.notes()...)
 	if p.tolerated != nil {

@@ -62,9 +62,21 @@ type SeenBeforeKueue struct {
 	LabelledUnfinished string `yaml:"labelledUnfinished"` // a job that has the label `kueue.x-k8s.io/queue-name`, and has not ended
 	LabelledFinished   string `yaml:"labelledFinished"`   // a job that has that label, and has ended
 
+	// These three describe the dump's own jobs, which a log may replace.
+	SlowestStartup Duration          `yaml:"slowestStartup"` // from the binding of a pod to its start; only if over 15m
+	Priorities     []SeenJobPriority `yaml:"priorities"`     // of the jobs with GPUs; only if some job has one
+	TooLarge       string            `yaml:"tooLarge"`       // a job that has run, although its pods never fit at once
+
 	// of the pods with GPUs that Kueue would not manage, one with the lowest priority
 	LowestOutside *SeenPriority        `yaml:"lowestOutside"`
 	Limits        []SeenNamespaceLimit `yaml:"limits"` // of the ResourceQuotas
+}
+
+// SeenJobPriority is a priority that some jobs of a namespace have.
+type SeenJobPriority struct {
+	Namespace string `yaml:"namespace,required"`
+	Priority  int32  `yaml:"priority,signed"`
+	Waits     bool   `yaml:"waits"` // their preemptionPolicy is Never
 }
 
 // SeenPriority is a pod or a job with its priority.

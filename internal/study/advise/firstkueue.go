@@ -78,6 +78,14 @@ func (s *search) whyNoKueue() string {
 	return refused.Reason
 }
 
+// limitedOnlyUnderKueue returns Recommendation.LimitedOnlyUnderKueue.
+func (s *search) limitedOnlyUnderKueue() []string {
+	if withKueue := lists.Find(s.tried, func(o **option) bool { return (*o).FirstKueue.HasFiles() }); withKueue != nil {
+		return (*withKueue).FirstKueue.WithFurtherLimits()
+	}
+	return nil
+}
+
 // FirstKueueCode is that of the notes on the files for a first Kueue.
 const FirstKueueCode notice.Code = "first-kueue"
 
@@ -103,6 +111,16 @@ func (a *Answer) FirstKueueNotes() (notes notice.List) {
 	if k.Unmanaged != nil {
 		add("Jobs of the kind %s stay outside Kueue and can still hang, although the replay admits them whole.",
 			text.List(lists.Map(k.Unmanaged, func(kind file.SeenJobKind) string { return kind.Kind })))
+	}
+	if k.Reserved != nil {
+		add("The jobs in %s stay outside Kueue and can still hang, because Kueue cannot manage such a namespace.", text.List(k.Reserved))
+	}
+	if uncovered := k.Uncovered(); uncovered != nil {
+		add("Kueue cannot follow the limit %s of the ResourceQuota %s/%s. A job that this limit refuses keeps its nodes until the timeout.",
+			uncovered[0].Key, uncovered[0].Namespace, uncovered[0].Name)
+	}
+	if k.HasOwnQueues() {
+		notes.Add(notice.Warning(FirstKueueCode, "Whenever you raise a ResourceQuota, as for new nodes, raise the ClusterQueue of its namespace too."))
 	}
 	if job := k.LabelledJob(); job != "" {
 		add("%s named a queue of Kueue. Remove that label from such jobs first, or Kueue will never start them.", job)

@@ -3,6 +3,7 @@ package firstkueue
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -44,8 +45,13 @@ type Design struct {
 	Levels     []Level      // above the host, the highest first
 	Unlabelled []NodeLabels // the nodes that lack the labels of some levels
 
-	seen   file.SeenBeforeKueue
-	routes map[string]string // for workload.queues
+	Reserved []string // the namespaces with GPU jobs that Kueue cannot manage
+
+	reservedPercent int    // their share of the GPU time
+	lacksLevel      string // says why the Topology cannot have a level that the jobs ask for, or is ""
+	priorities      [][]file.SeenJobPriority
+	seen            file.SeenBeforeKueue
+	routes          map[string]string // for workload.queues
 }
 
 // A Namespace has GPU jobs that Kueue will manage.
@@ -89,23 +95,27 @@ func HasFiles(s *scenario.Scenario) bool {
 		})
 		return q.Unlimited || isSeen && q.Earlier == nil && file.Or(q.Quota, file.Quota{}).GPU != nil
 	}
-	return seen.JobKinds != nil && file.Or(f.ResourceQuotas, false) && len(lists.Filter(f.Queues, isOfNamespace)) == len(f.Queues)
+	return isOfDump(f) && file.Or(f.ResourceQuotas, false) && len(lists.Filter(f.Queues, isOfNamespace)) == len(f.Queues)
 }
 
-func seenIn(f *file.File) file.Seen {
-	if !f.Cluster.Imported {
-		return file.Seen{}
-	}
-	return file.Or(f.Seen, file.Seen{})
-}
+// seenIn returns what a dump has shown, which speaks against Kueue also on the other nodes of a what-if.
+func seenIn(f *file.File) file.Seen { return file.Or(f.Seen, file.Seen{}) }
+
+func isOfDump(f *file.File) bool { return f.Cluster.Imported && seenIn(f).JobKinds != nil }
 
 func gpuOf(s *scenario.Scenario) string { return cmp.Or(s.GPUResource, topology.GPU.String()) }
 
 // Of returns the design for a scenario whose only policy is kube-scheduler.
 func Of(s *scenario.Scenario, o Options) *Design {
 	seen := seenIn(s.Parsed())
-	d := &Design{Options: o, IsOfDump: seen.JobKinds != nil, GPU: gpuOf(s), Integrations: []string{kube.JobIntegration}, Timeout: timeoutOf(s),
-		Preempts: prioritiesOf(s).preempts(), seen: file.Or(seen.BeforeKueue, file.SeenBeforeKueue{})}
+	d := &Design{Options: o, IsOfDump: isOfDump(s.Parsed()), GPU: gpuOf(s), Integrations: []string{kube.JobIntegration},
+		seen: file.Or(seen.BeforeKueue, file.SeenBeforeKueue{})}
+	d.priorities = prioritiesOf(s, d.seen)
+	d.Preempts = slices.ContainsFunc(d.priorities, preempts)
+
+	// With twice the slowest start-up, Kueue evicts no job that is only pulling its image.
+	slowest := max(s.SlowestStartup(), time.Duration(d.seen.SlowestStartup))
+	d.Timeout = max(30*time.Minute, (2*slowest + time.Minute - 1).Truncate(time.Minute))
 
 	// 1. Kueue manages the kinds that it can admit whole, in the namespaces that have GPU jobs of those kinds.
 	var names []string
@@ -126,7 +136,7 @@ func Of(s *scenario.Scenario, o Options) *Design {
 		return !slices.Contains(names, name) && slices.ContainsFunc(d.Unmanaged, func(k file.SeenJobKind) bool { return slices.Contains(k.Namespaces, name) })
 	}
 	names = lists.Filter(lists.Distinct(slices.Concat(names, slices.Collect(maps.Keys(gangs)))), func(name string) bool {
-		return name != "kube-system" && name != "kueue-system" && !isUnmanaged(name) // Kueue does not start if it manages the first two
+		return d.IsOfDump && !isReserved(name) && !isUnmanaged(name)
 	})
 
 	// 3. Pods outside Kueue take each free node before a gang in Kueue fits, so the largest gangs move last.
@@ -137,10 +147,13 @@ func Of(s *scenario.Scenario, o Options) *Design {
 	d.Shared, d.Trial = unused("shared", names), unused("kueue-trial", names)
 
 	// 4. A level whose label some node lacks would take that node from Kueue, so the Topology has levels only if jobs ask for them.
-	if o.Locality || asksForLevel(s) {
-		d.addLevels(s)
-	}
+	d.addLevels(s)
 	return d
+}
+
+// isReserved reports whether Kueue refuses to start if it is to manage a namespace.
+func isReserved(namespace string) bool {
+	return namespace == "kube-system" || namespace == "kueue-system"
 }
 
 func unused(name string, taken []string) string {
@@ -148,17 +161,6 @@ func unused(name string, taken []string) string {
 		name += "-2"
 	}
 	return name
-}
-
-// timeoutOf returns twice the slowest start-up, so that Kueue evicts no job that is only pulling its image.
-func timeoutOf(s *scenario.Scenario) time.Duration {
-	timeout := 30 * time.Minute
-	for i := range s.Config.NumJobs() {
-		if s.Config.Template(i).Startup > 0 { // a template has only the sign
-			timeout = max(timeout, (2*time.Duration(s.Config.Job(i).Startup) + time.Minute - 1).Truncate(time.Minute))
-		}
-	}
-	return timeout
 }
 
 // readJobs finds the routes that the jobs need in the replay. For each namespace with GPU jobs, it returns the mean number of
@@ -188,14 +190,20 @@ func (d *Design) readJobs(s *scenario.Scenario, ofDump []string) (gangs map[stri
 		if name == "" {
 			d.routes[file.AllOtherNames] = ""
 		} else if j.TotalGPUs() > 0 {
-			own := float64(float64(j.TotalGPUs()) * float64(max(1, s.Config.Job(i).Duration)))
+			own := float64(float64(j.TotalGPUs()) * float64(max(1, s.Config.Job(i).Duration%workloads.MaxTime))) // a service counts for nothing
 			work[name] += own
 			gangs[name] += float64(own * float64(j.Pods()))
 		}
 	}
-	for name := range gangs {
+	var all, reserved float64
+	for _, name := range slices.Sorted(maps.Keys(gangs)) {
 		gangs[name] /= work[name]
+		all += work[name]
+		if isReserved(name) {
+			d.Reserved, reserved = append(d.Reserved, name), reserved+work[name]
+		}
 	}
+	d.reservedPercent = int(math.Round(100 * reserved / max(1, all)))
 
 	// A job that has ended may name a queue that never existed. The README asks to remove that label.
 	for j := range s.Config.DistinctTemplates() {
@@ -227,8 +235,12 @@ func (d *Design) namespace(f *file.File, name string) Namespace {
 // limitGPUs takes the limit from the scenario, in which a what-if or an advice may have changed it.
 func (d *Design) limitGPUs(n *Namespace, f *file.File, l file.SeenNamespaceLimit) {
 	q := lists.Find(f.Queues, func(q *file.Queue) bool { return q.Name == n.Name })
-	if q == nil || q.Unlimited || d.Borrows {
+	switch {
+	case d.Borrows:
 		n.Changes = append(n.Changes, QuotaChange{Name: l.Name, Key: l.Key, From: l.Hard})
+		return
+	case q == nil || q.Unlimited: // the replay of today lacks this limit, but the cluster has it
+		n.Limits[d.GPU] = quantity(min(amount(l.Left), amount(cmp.Or(n.Limits[d.GPU], l.Left))))
 		return
 	}
 
@@ -249,49 +261,19 @@ func amount(quantity string) float64 {
 
 func quantity(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
 
-// asksForLevel reports whether some job names a level above the host. Kueue admits no such job to a Topology without that level.
-func asksForLevel(s *scenario.Scenario) bool {
-	c := s.Config.Cluster
-	isAboveHost := func(set workloads.PodSet) bool { return slices.Contains(c.Levels[:c.HostLevel()], set.Topology.Level) }
-	for j := range s.Config.DistinctTemplates() {
-		if slices.ContainsFunc(j.PodSets, isAboveHost) {
-			return true
-		}
-	}
-	return false
-}
-
-func (d *Design) addLevels(s *scenario.Scenario) {
-	c := s.Config.Cluster
-	labels, _ := s.LevelLabels()
-	for k, name := range c.Levels[:c.HostLevel()] {
-		isOnNode := func(n topology.Node) bool { return n.Labels[labels[k]] != "" }
-		if slices.ContainsFunc(c.Nodes, isOnNode) {
-			d.Levels = append(d.Levels, Level{Name: name, Label: labels[k]})
-		} else {
-			d.Levels = append(d.Levels, Level{Name: name, Label: file.MadeUpLabelPrefix + name, IsMadeUp: true})
-		}
-	}
-
-	// As in the replay of today, a node without a label is alone in its domain.
-	f := s.Parsed()
-	for _, n := range f.Cluster.Nodes {
-		own := lists.Merged(f.Cluster.LabelSets[n.LabelSet], n.Labels)
-		missing := map[string]string{}
-		for _, level := range d.Levels {
-			if own[level.Label] == "" && own[hostnameLabel] != "" {
-				missing[level.Label] = own[hostnameLabel]
-			}
-		}
-		if len(missing) > 0 {
-			d.Unlabelled = append(d.Unlabelled, NodeLabels{n.Name, missing})
-		}
-	}
-}
-
 // HasOwnQueues reports whether some namespace has limits.
 func (d *Design) HasOwnQueues() bool {
 	return slices.ContainsFunc(d.Namespaces, func(n Namespace) bool { return len(n.Limits) > 0 })
+}
+
+// WithFurtherLimits returns the namespaces whose ClusterQueues limit more than GPUs. The replay of today lacks those limits.
+func (d *Design) WithFurtherLimits() (names []string) {
+	for _, n := range d.Namespaces {
+		if _, limitsGPUs := n.Limits[d.GPU]; len(n.Limits) > 1 || len(n.Limits) == 1 && !limitsGPUs {
+			names = append(names, n.Name)
+		}
+	}
+	return names
 }
 
 // queueOf returns the ClusterQueue of a namespace.

@@ -6,6 +6,6 @@
 //
 // # Files
 //
-// design.go makes the [Design] of a scenario, and refusals.go says when a first Kueue could do harm. files.go writes the objects,
+// design.go makes the [Design] of a scenario, levels.go adds its racks, and refusals.go says when a first Kueue could do harm. files.go writes the objects,
 // readme.go the steps and their undo, and replay.go gives a scenario those objects through the reader of manifests.
 package firstkueue

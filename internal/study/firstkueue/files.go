@@ -1,6 +1,7 @@
 package firstkueue
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path"
@@ -9,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -31,7 +33,7 @@ const (
 func (d *Design) Objects() map[string][]byte {
 	files := map[string][]byte{Configuration: d.configuration(), Queues: d.queues()}
 	for _, name := range d.managed() {
-		files[path.Join(NamespacesFolder, name+".yaml")] = fmt.Appendf(nil, localQueue, name, d.queueOf(name))
+		files[path.Join(NamespacesFolder, name+".yaml")] = fmt.Appendf(nil, localQueue, name, d.annotationsOf(name), d.queueOf(name))
 	}
 	return files
 }
@@ -94,9 +96,19 @@ const localQueue = `# Kueue sends each new job of this namespace to the LocalQue
 metadata:
   name: default
   namespace: %q
-spec:
+%sspec:
   clusterQueue: %q
 `
+
+// annotationsOf tells the gate, and whoever reads the file, that the ResourceQuota of a namespace has to change first.
+func (d *Design) annotationsOf(namespace string) string {
+	n := lists.Find(d.Namespaces, func(n *Namespace) bool { return n.Name == namespace })
+	if n == nil || n.Changes == nil {
+		return ""
+	}
+	const annotation = "  annotations:\n    # Change the namespace's ResourceQuota before you apply this file, as README.md shows.\n    %s: %q\n"
+	return fmt.Sprintf(annotation, manifests.NewQuotaAnnotation, cmp.Or(n.Changes[0].To, "none"))
+}
 
 func (d *Design) queues() []byte {
 	var levels strings.Builder

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -43,71 +42,58 @@ func (d *Design) Refusal(s *scenario.Scenario) string {
 	case unmanaged > manifests.MaxUnmanagedPercent:
 		return fmt.Sprintf("Kueue would not manage the jobs of the kind %s, which have %d%% of the GPU time and would take free nodes before the gangs in Kueue",
 			text.List(lists.Map(d.Unmanaged, func(k file.SeenJobKind) string { return k.Kind })), unmanaged)
+	case unmanaged+d.reservedPercent > manifests.MaxUnmanagedPercent:
+		return fmt.Sprintf("Kueue cannot manage the jobs in %s, so that %d%% of the GPU time would stay outside Kueue", text.List(d.Reserved), unmanaged+d.reservedPercent)
+	case d.seen.TooLarge != "":
+		return fmt.Sprintf("the job %s has run, but its pods never fit at once, so Kueue would never start such a job", d.seen.TooLarge)
+	case d.lacksLevel != "":
+		return d.lacksLevel
 	case invalid != nil:
 		return fmt.Sprintf("the namespace %q has a name that Kubernetes does not allow", invalid.Name)
 	}
-	return d.refusalOfPreemption(prioritiesOf(s))
+	return cmp.Or(lists.Map(d.priorities, d.refusalOfPreemption)...)
 }
 
 // refusalOfPreemption finds the preemption that would end or begin with Kueue. kube-scheduler no longer preempts for a job that waits
 // without pods. Kueue does, but only among the jobs of one ClusterQueue, and whatever their preemptionPolicy.
-func (d *Design) refusalOfPreemption(p priorities) string {
-	if outside := d.seen.LowestOutside; outside != nil && p.highest > outside.Priority {
-		return fmt.Sprintf("jobs of a higher priority can preempt %s today, and Kueue would not preempt it for them", outside.Name)
+func (d *Design) refusalOfPreemption(all []file.SeenJobPriority) string {
+	for _, high := range all {
+		if outside := d.seen.LowestOutside; outside != nil && !high.Waits && high.Priority > outside.Priority {
+			return fmt.Sprintf("jobs of a higher priority can preempt %s today, and Kueue would not preempt it for them", outside.Name)
+		}
 	}
-	if !p.preempts() {
+	if !preempts(all) {
 		return ""
 	}
-	if p.highestWaiting > p.lowest {
-		return "some of the higher priority classes have preemptionPolicy: Never, and Kueue would let their jobs preempt too"
-	}
-	for _, from := range d.Namespaces {
-		for _, to := range d.Namespaces {
-			high, preempts := p.highestIn[from.Name]
-			low, hasJobs := p.lowestIn[to.Name]
-			if preempts && hasJobs && high > low && d.queueOf(from.Name) != d.queueOf(to.Name) {
+	for _, high := range all {
+		for _, low := range all {
+			switch {
+			case high.Priority <= low.Priority:
+			case high.Waits:
+				return "some of the higher priority classes have preemptionPolicy: Never, and Kueue would let their jobs preempt too"
+			case d.queueOf(high.Namespace) != d.queueOf(low.Namespace):
 				return fmt.Sprintf("jobs of the namespace %s can preempt jobs of %s today, and Kueue would not preempt across namespaces with ResourceQuotas",
-					from.Name, to.Name)
+					high.Namespace, low.Namespace)
 			}
 		}
 	}
 	return ""
 }
 
-// priorities describes those of the pods with GPUs.
-type priorities struct {
-	lowest         int32
-	highest        int32 // of the pods that may preempt
-	highestWaiting int32 // of the pods that may not
-
-	lowestIn, highestIn map[string]int32 // as lowest and highest, by namespace
+// preempts reports whether some jobs may preempt others.
+func preempts(all []file.SeenJobPriority) bool {
+	lowest := int32(math.MaxInt32)
+	for _, p := range all {
+		lowest = min(lowest, p.Priority)
+	}
+	return slices.ContainsFunc(all, func(p file.SeenJobPriority) bool { return !p.Waits && p.Priority > lowest })
 }
 
-func (p priorities) preempts() bool { return p.highest > p.lowest }
-
-func prioritiesOf(s *scenario.Scenario) priorities {
-	p := priorities{math.MaxInt32, math.MinInt32, math.MinInt32, map[string]int32{}, map[string]int32{}}
-	policy := &s.Policies[0]
-	if policy.Declaration.Complete(policy.Params)["preemption"] == "off" {
-		return p
+// prioritiesOf returns the priorities of the replayed jobs, and those of the dump's own jobs. The two stay apart, because a log may
+// lack its priorities. It returns nil if kube-scheduler does not preempt.
+func prioritiesOf(s *scenario.Scenario, seen file.SeenBeforeKueue) [][]file.SeenJobPriority {
+	if policy := &s.Policies[0]; policy.Declaration.Complete(policy.Params)["preemption"] == "off" {
+		return nil
 	}
-	for j := range s.Config.DistinctTemplates() {
-		if j.TotalGPUs() == 0 {
-			continue
-		}
-		priority, namespace := j.PriorityOfPods(), cmp.Or(j.Namespace, strings.ToLower(j.Tenant))
-		p.lowest = min(p.lowest, priority)
-		if low, isKnown := p.lowestIn[namespace]; !isKnown || priority < low {
-			p.lowestIn[namespace] = priority
-		}
-		if j.NoPreempt {
-			p.highestWaiting = max(p.highestWaiting, priority)
-			continue
-		}
-		p.highest = max(p.highest, priority)
-		if high, isKnown := p.highestIn[namespace]; !isKnown || priority > high {
-			p.highestIn[namespace] = priority
-		}
-	}
-	return p
+	return [][]file.SeenJobPriority{s.JobPriorities(), seen.Priorities}
 }

@@ -137,7 +137,7 @@ func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 	const held = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
   {id: long, gpus: 8, duration: 3d}, {id: gang, submit: 1m, gpus: 16, duration: 1h}, {id: j, submit: 1h, submitEvery: 2h, count: 20, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, held, "nodes=2,3")
-	wantInBrief(t, written(t, s, "brief"), "admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
+	wantInBrief(t, written(t, s, "brief"), "install Kueue", "job gang holds 8 GPUs idle for 3.0d")
 	if g := reviewOf(s).gain(); g != nil {
 		t.Errorf("gain = %+v, want none", g)
 	}

@@ -46,7 +46,7 @@ func installKueue(s *Setup) *Edit {
 		return refuse("%s", why)
 	}
 
-	e := &Edit{Text: "Install Kueue, so that a job starts only when all its pods have a node.", Action: "install Kueue to admit whole gangs"}
+	e := &Edit{Text: "Install Kueue, so that a job starts only when all its pods have a node.", Action: "install Kueue"}
 	e.moveToKueue(s, policy)
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	if k.hasFiles {
@@ -94,6 +94,9 @@ func (s *Setup) redesigned(e *Edit, change func(*firstkueue.Options)) *Edit {
 	options := k.Options
 	change(&options)
 	k.Design = firstkueue.Of(k.before.Scenario, options)
+	if why := k.Refusal(k.before.Scenario); why != "" {
+		return refuse("%s", why)
+	}
 	if k.hasFiles {
 		return e.withFiles(s, &k)
 	}
