@@ -22,8 +22,10 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 		return false, nil
 	}
 
-	if admitsGangs := o.has(levers.GangAdmission) || o.has(levers.NativeGangs); admitsGangs && s.logShowsHangs() {
-		return false, nil
+	if admitsGangs := o.has(levers.GangAdmission) || o.has(levers.NativeGangs); admitsGangs {
+		if hung, err := s.logShowsHangs(); hung || err != nil {
+			return false, err
+		}
 	}
 
 	// 1. Only the recorded cluster can be compared with the log. What it shows of the scheduler holds for a what-if too.
@@ -61,15 +63,21 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 
 // logShowsHangs reports whether the pods of the log have at least a quarter of the GPU-hours that gangs hold in today's replay. The
 // cluster then cannot be starting only whole gangs already.
-func (s *search) logShowsHangs() bool {
+func (s *search) logShowsHangs() (bool, error) {
 	var measured hangs.Tally
 	c, held := s.today.Config, s.today.Recorded().Held
 	for i := 0; len(held) > 0 && i < c.NumJobs(); i++ {
 		j := c.Job(i)
 		measured.Add(&j, held[j.Row])
 	}
+	if measured.Hung == 0 {
+		return false, nil
+	}
+	if err := s.replay(s.replays, s.today); err != nil {
+		return false, err
+	}
 	replayed, _ := s.today.replayed.run.Metrics.Get(metrics.HeldHours)
-	return measured.Hung > 0 && 4*measured.GPUHours >= replayed
+	return 4*measured.GPUHours >= replayed, nil
 }
 
 // withoutWhatIfs returns the settings that give a file the demand, the nodes and the rules of its log, or nil if it has those.
