@@ -57,6 +57,19 @@ func TestALogMayHaveUsedTheGPUsOfAService(t *testing.T) {
 	}
 }
 
+func TestALargeRunThatWaitedForADrainIsNoBenchmark(t *testing.T) {
+	for waitHours, wantCopies := range map[int]int{0: 0, 6: 1} { // the other jobs of its day end two hours before it starts
+		log := fmt.Sprintf("id,submit_hours,start_hours,duration_hours,gpus\nall,%d,%d,1,32\n", 252-waitHours, 252)
+		for day := range 28 {
+			log += fmt.Sprintf("a%d,%d,%[2]d,10,8\nb%[1]d,%[2]d,%[2]d,10,8\n", day, 24*day)
+		}
+		s := withLog(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nscale: {demand: 2}\nworkload: {start: empty, trace: {file: jobs.csv}}", log)
+		if copies := s.Config.NumJobs() - 113; copies != wantCopies {
+			t.Errorf("after a wait of %dh, the large job has %d copies, want %d", waitHours, copies, wantCopies)
+		}
+	}
+}
+
 func TestMoreDemandSparesAMaintenanceWindow(t *testing.T) {
 	for name, c := range map[string]struct {
 		days       []int // at whose noon a job takes the whole cluster

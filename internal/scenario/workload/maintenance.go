@@ -21,7 +21,7 @@ const (
 	longestWindow  = 3 * demand.Day
 	timePerWindow  = 4 * demand.Week // a log has at most one window for each such time that it begins
 	largeShare     = 0.5             // of the GPUs in use on average, which a benchmark needs at least
-	emptyShare     = 0.15            // of the same GPUs, which other jobs hold at most when a window begins
+	emptyShare     = 0.15            // of the same GPUs, which other jobs hold at most when the first job of a window is submitted
 	mostCopiedWork = 0.25            // jobs with a larger share of the work that grows are what the user asks about
 )
 
@@ -37,12 +37,14 @@ type window struct{ from, to int64 }
 // heldGPUs says when a job really ran. It starts at its submission if the log has no waits.
 type heldGPUs struct {
 	window
-	gpus int64
-	job  int // its position
+	submit int64
+	gpus   int64
+	job    int // its position
 }
 
-// maintenanceOf returns the largest jobs of a log, as far as all jobs of their sizes ran in a few short windows that began on an
-// almost empty cluster. It does not look at the nodes, so that all sizes of a cluster get the same jobs.
+// maintenanceOf returns the largest jobs of a log, as far as all jobs of their sizes ran in a few short windows whose first job was
+// submitted to an almost empty cluster. Any job on nearly all nodes starts on such a cluster, but a user's job has to wait for that.
+// It does not look at the nodes, so that all sizes of a cluster get the same jobs.
 func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenance) {
 	arrivals := demand.ArrivalsOf(jobs)
 	period := arrivals.Last - arrivals.First
@@ -55,7 +57,7 @@ func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenanc
 	var meanUse, growing float64
 	for i, j := range jobs.All() {
 		start := j.Submit + j.RecordedWait.Or(0)
-		h := heldGPUs{window{start, start + min(j.Work(), period)}, j.TotalGPUs(), i}
+		h := heldGPUs{window{start, start + min(j.Work(), period)}, j.Submit, j.TotalGPUs(), i}
 		held = append(held, h)
 		meanUse += h.work() / float64(period)
 		if factors.of(j) > 1 {
@@ -79,7 +81,8 @@ func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenanc
 		areFew := int64(len(windows)) <= period/timePerWindow+1 && copied <= mostCopiedWork*growing
 		isOrdinary := func(w window) bool {
 			isAtEdge := w.from < arrivals.First+windowGap // where any log may seem empty
-			return isAtEdge || w.to-w.from > longestWindow || float64(heldAcross(held, w.from)) > emptyShare*meanUse
+			first := lists.Find(large[:i+1], func(h *heldGPUs) bool { return h.from == w.from })
+			return isAtEdge || w.to-w.from > longestWindow || float64(heldAcross(held, first.submit)) > emptyShare*meanUse
 		}
 		if !areFew || slices.ContainsFunc(windows, isOrdinary) {
 			break
