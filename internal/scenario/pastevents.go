@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"iter"
 	"math"
 	"slices"
 
@@ -23,8 +24,7 @@ func (s *Scenario) LogContradictsEvents() bool {
 
 	lastStart := runs[len(runs)-1].Start
 	for _, a := range absences {
-		for k := int64(0); k < a.times && a.from+k*a.every <= lastStart; k++ {
-			from := a.from + k*a.every
+		for from := range a.startsUntil(lastStart) {
 			to := min(from+a.length, lastStart+1)
 			used := peakOfStarts(runs, from, to)
 			if used > 0 && used > gpusLeft(s.Config.Cluster, absences, from, to) {
@@ -33,6 +33,23 @@ func (s *Scenario) LogContradictsEvents() bool {
 		}
 	}
 	return false
+}
+
+// An Outage is a time in ns for which the events of a scenario take some milli-GPU away.
+type Outage struct{ From, To, GPUs int64 }
+
+// OutagesUntil returns those that begin by some time. Nodes that never return have none.
+func (s *Scenario) OutagesUntil(last int64) (outages []Outage) {
+	for _, a := range absencesOf(s.Config) {
+		if a.from+a.length >= workloads.MaxTime {
+			continue
+		}
+		gpus := lists.Sum(lists.Map(a.nodes, func(node int32) int64 { return s.Config.Cluster.Nodes[node].Allocatable[topology.GPU] }))
+		for from := range a.startsUntil(last) {
+			outages = append(outages, Outage{from, from + a.length, gpus})
+		}
+	}
+	return outages
 }
 
 // recordedRuns returns the attempts that began within the period of the log, in the order of their starts.
@@ -101,6 +118,17 @@ func absencesOf(c *sim.Config) (absences []absence) {
 		}
 	}
 	return absences
+}
+
+// startsUntil yields the ns at which an absence begins, up to some time.
+func (a absence) startsUntil(last int64) iter.Seq[int64] {
+	return func(yield func(int64) bool) {
+		for k := int64(0); k < a.times && a.from+k*a.every <= last; k++ {
+			if !yield(a.from + k*a.every) {
+				return
+			}
+		}
+	}
 }
 
 func (a absence) hasTimesOf(b absence) bool {

@@ -90,9 +90,14 @@ func (c *Cause) UnsearchedTeams() int {
 	return c.Evidence.Held.UnsearchedTeams
 }
 
+// ForStatedOutages follows "the waiting was" for a cause that IsStated.
+const ForStatedOutages = "for the outages that you stated"
+
 // wording goes by the evidence that is there, because a stored result may have been edited.
 func (c *Cause) wording() (words, remedy string) {
 	switch held := cmp.Or(c.Evidence.Held, &HeldJobs{}); {
+	case c.Evidence.IsStated:
+		return ForStatedOutages, "to plan for a time without outages, choose other days with --from or --to"
 	case c.Evidence.Limit != nil:
 		return c.Evidence.Limit.wording()
 	case c.Evidence.Outages != nil:

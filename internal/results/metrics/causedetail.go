@@ -11,6 +11,8 @@ type CauseDetail struct {
 	P95Seconds     float64 `json:"p95_seconds"`                // the recorded wait
 	RestP95Seconds float64 `json:"rest_p95_seconds,omitempty"` // the same, less what each job waited for this cause
 
+	IsStated bool `json:"stated,omitempty"` // the events of the scenario take the nodes away at those times, so the replay has the cause
+
 	Outages *RecordedOutages `json:"outages,omitempty"`
 	Limit   *RecordedLimit   `json:"limit,omitempty"`
 	Held    *HeldJobs        `json:"held,omitempty"`

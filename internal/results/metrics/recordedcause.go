@@ -74,13 +74,13 @@ func (w *RecordedWaiting) Named() []Cause {
 }
 
 // Leading returns the largest cause if it has more of the waiting than nodes have, and than stated quotas or limits. Otherwise it
-// is nil. w may be nil.
+// is nil, as it is if the replay has that cause. w may be nil.
 func (w *RecordedWaiting) Leading() *Cause {
 	named := w.Named()
 	if len(named) == 0 || !w.leads(&named[0]) {
 		return nil
 	}
-	if isInReplay := named[0].Kind == CauseStrictOrder && !w.InOrder; isInReplay {
+	if isInReplay := named[0].Evidence.IsStated || named[0].Kind == CauseStrictOrder && !w.InOrder; isInReplay {
 		return nil
 	}
 	return &named[0]

@@ -52,7 +52,21 @@ type finding struct {
 	evidence metrics.CauseDetail
 	explains func(j *job, open Causes) Causes // returns a part of open
 
-	isSuspicion bool // see suspicions.go
+	isSuspicion bool      // see suspicions.go
+	absences    []Absence // that the finding takes for granted
+}
+
+// isStated reports whether the absences that a site has stated have at least half of the GPU time of those of a finding.
+// The match of the replay shows whether they are too small.
+func (f *finding) isStated(stated []Absence) bool {
+	var missing, covered float64
+	for _, found := range f.absences {
+		missing += float64(float64(found.GPUs) * (found.To - found.From))
+		for _, s := range stated {
+			covered += float64(float64(min(s.GPUs, found.GPUs)) * max(0, min(s.To, found.To)-max(s.From, found.From)))
+		}
+	}
+	return covered > 0 && 2*covered >= missing
 }
 
 // findCauses sets Causes, Unexplained and Detail, and reports whether a cause is only a suspicion. It names none such unless it may suspect.
@@ -86,6 +100,7 @@ func (a *Audit) findCauses(s *sweep, maySuspect bool) (suspects bool) {
 			explained[i] = found.explains(j, q.open[i])
 			q.open[i].add(explained[i], -1)
 		}
+		found.evidence.IsStated = found.isStated(a.log.StatedAbsences)
 		a.Causes = append(a.Causes, metrics.NewCause(row.kind, min(1, share), q.withWaits(found.evidence, explained)))
 	}
 	slices.SortStableFunc(a.Causes, func(x, y metrics.Cause) int { return cmp.Compare(y.Share, x.Share) })

@@ -68,7 +68,12 @@ func (q *inquiry) outage() *finding {
 	explains := func(_ *job, open Causes) Causes {
 		return Causes{Outages: open.Outages, Nodes: open.backlog, backlog: open.backlog}
 	}
-	return &finding{evidence: metrics.CauseDetail{Outages: q.describeOutages(q.sweep)}, explains: explains, isSuspicion: q.sweep.mayHaveBeenDeadlocked()}
+	return &finding{
+		evidence:    metrics.CauseDetail{Outages: q.describeOutages(q.sweep)},
+		explains:    explains,
+		isSuspicion: q.sweep.mayHaveBeenDeadlocked(),
+		absences:    lists.Map(q.sweep.outages, func(o Outage) Absence { return Absence{o.From, o.To, q.log.GPUs} }),
+	}
 }
 
 func (a *Audit) describeOutages(s *sweep) *metrics.RecordedOutages {
