@@ -6,11 +6,13 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -366,4 +368,17 @@ func TestAPlanPromisesTheReplayOfItsFiles(t *testing.T) {
 		t.Fatalf("got the files %v (%v), want the README for Kueue", p.ChangeFiles, err)
 	}
 	expectPromiseKept(t, "plan/advice", a)
+}
+
+func TestMadeUpJobsKeepGangAdmissionAndTopologyApart(t *testing.T) {
+	fulltest.Only(t, "it runs the whole demo")
+	var out strings.Builder
+	if code := execute(t.Context(), []string{"demo", "--replays", "1"}, strings.NewReader(""), &out, &out); code != 0 {
+		t.Fatalf("exit code %d:\n%s", code, &out)
+	}
+	for _, row := range []string{`(?m)^Kueue  .* 1\.[2-9]\d×`, `(?m)^Kueue with topology \* .* 1\.00×`} {
+		if !regexp.MustCompile(row).MatchString(out.String()) {
+			t.Errorf("no row matches %s in\n%s", row, &out)
+		}
+	}
 }

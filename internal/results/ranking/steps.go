@@ -25,7 +25,7 @@ type Steps struct {
 	added      *Candidate // Recommended if that is no other row, and otherwise nil
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
-	kueueAlone *Candidate   // gang without packing, in the stored runs whose step of gangs is gang with packing
+	kueueAlone *Candidate   // gang without packing, if the step of gangs is gang with packing
 	native     *Candidate   // the first step with native gangs, if that is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
 }

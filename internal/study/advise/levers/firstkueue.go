@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/firstkueue"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
@@ -28,6 +29,12 @@ func (k *FirstKueue) HasFiles() bool { return k != nil && k.hasFiles }
 // notOfFirstKueue has the levers that a site should try only on a Kueue that runs.
 var notOfFirstKueue = []string{"strategy", "reclaim", "timeout", "longer-timeout"}
 
+// GetsFirstKueue reports whether a scenario is that of a site, whose gang admission is a FirstKueue. Made-up jobs on made-up nodes
+// compare the schedulers as they come, in which gang admission and topology are two steps.
+func GetsFirstKueue(f *file.File) bool {
+	return f.Workload.Trace != nil || f.Workload.Synthetic == nil || f.Cluster.Imported
+}
+
 // WaitsForKueue reports whether a lever is for a Kueue that runs, which the setup has yet to install.
 func (s *Setup) WaitsForKueue(lever string) bool {
 	return (s.FirstKueue != nil || s.Policy().Root() == "per-pod") && slices.Contains(notOfFirstKueue, lever)
@@ -37,17 +44,27 @@ func installKueue(s *Setup) *Edit {
 	if s.Policy().Root() != "per-pod" {
 		return nil
 	}
-	policy, canMove := s.Policy().On("gang-topology")
-	if !canMove {
-		return s.cannotMove("gang-topology")
+	root := "gang"
+	if GetsFirstKueue(s.File) {
+		root = "gang-topology"
 	}
+	policy, canMove := s.Policy().On(root)
+	if !canMove {
+		return s.cannotMove(root)
+	}
+	e := &Edit{Text: "Admit each job whole, against the quota of its queue, with Kueue."}
+	e.moveToKueue(s, policy)
+	if root == "gang" {
+		e.say("Install Kueue, with a ClusterQueue for each queue of scenario.yaml. To get manifests for a real cluster, run advise on its dump.")
+		return e
+	}
+
 	k := &FirstKueue{firstkueue.Of(s.Scenario, firstkueue.Options{}), firstkueue.HasFiles(s.Scenario), s}
 	if why := cmp.Or(k.Refusal(s.Scenario), s.whyPodsStallWithTAS()); why != "" {
 		return refuse("%s", why)
 	}
 
-	e := &Edit{Text: "Install Kueue, so that a job starts only when all its pods have a node.", Action: "install Kueue"}
-	e.moveToKueue(s, policy)
+	e.Text, e.Action = "Install Kueue, so that a job starts only when all its pods have a node.", metrics.InstallKueue
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	if k.hasFiles {
 		return e.withFiles(s, k)
