@@ -92,12 +92,19 @@ func paste(t *testing.T, page string) {
 	}
 }
 
-// pasteCall expects the exit code that the comment after the arguments states.
+// pasteCall expects the exit code that the comment after the arguments states. No test may read the cluster of whoever runs it,
+// so the manual's dump stands in for a new one.
 func pasteCall(t *testing.T, call string) {
 	t.Helper()
-	args, _, fails := strings.Cut(call, "# exits with 1")
+	args, comment, _ := strings.Cut(call, "# ")
+	if strings.HasPrefix(args, "cluster dump ") {
+		if err := os.CopyFS(words(args)[3], os.DirFS("docs/guides/dump")); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
 	code := exitOK
-	if fails {
+	if strings.HasPrefix(comment, "exits with 1") {
 		code = exitFailed
 	}
 
