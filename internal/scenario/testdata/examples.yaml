@@ -430,14 +430,14 @@ seen:
     otherScheduler: binpack
     autoscaler: Karpenter
     withClaims: ml
-    oldKubernetes: "1.34"
+    oldKubernetes: v1.34
     labelledUnfinished: Job ml/early
     labelledFinished: Job ml/old
     slowestStartup: 40m
     priorities: [{namespace: ml, priority: 100, waits: true}]
     tooLarge: ml/many
     lowestOutside: {name: pod serving/vllm, priority: -1}
-    limits: [{namespace: ml, name: gpus, key: requests.nvidia.com/gpu, resource: nvidia.com/gpu, hard: "32", left: "30"}]
+    limits: [{namespace: ml, name: gpus, key: requests.nvidia.com/gpu, resource: nvidia.com/gpu, hard: 32k, left: 30k}]
   clusterQueues:
   - name: vision
     admissionChecks: true
