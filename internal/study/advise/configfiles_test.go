@@ -125,8 +125,8 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 	capped := ofVolcano(gang, "")
 	capped.capabilities = map[string]jsonObject{"a": {"nvidia.com/gpu": 16}, "b": {"nvidia.com/gpu": 8}}
 
-	// No dump shows YuniKorn's environment, and no import is advised locality, so these two write no configuration.
-	untestable := []string{"yunikorn strategy", "volcano locality"}
+	// No dump shows YuniKorn's environment or a limit for each user, and no import is advised locality, so these write no configuration.
+	untestable := []string{"yunikorn strategy", "volcano locality", "volcano user-limits", "yunikorn user-limits"}
 	tested := slices.Clone(untestable)
 	for i, c := range []struct {
 		batchCluster

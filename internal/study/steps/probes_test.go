@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -84,7 +85,7 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 		for _, p := range d.Probes {
 			pays := p.Pays
 			stated := probed(t, "4x4x8", "today", today, ratio, fmt.Sprint(p.Oversubscription))
-			if pays != slices.Contains(stated.Recommendation.Changes, "topology") || stated.Probes != nil {
+			if pays != addsTopology(d.Recommendation, stated.Recommendation) || stated.Probes != nil {
 				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Recommendation.Changes, stated.Probes)
 			}
 
@@ -105,19 +106,19 @@ func TestAProbeTriesEachSetupWithTopology(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	for log, want := range map[string]bool{"calm": false, "medium": true, "busy": true} {
+	for _, log := range []string{"calm", "medium", "busy"} {
 		path := filepath.Join("testdata", log+".csv")
-		probes := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5")).Probes
-		paysAtSomeRatio := false
-		for _, p := range probes {
-			changes := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5", ratio, fmt.Sprint(p.Oversubscription))).Recommendation.Changes
-			if p.Pays != slices.Contains(changes, "topology") {
-				t.Errorf("%s: the probe is %+v, but stating its ratio gives %q", log, p, changes)
+		guessed := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5"))
+		verdicts := map[bool]int{}
+		for _, p := range guessed.Probes {
+			stated := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5", ratio, fmt.Sprint(p.Oversubscription))).Recommendation
+			if p.Pays != addsTopology(guessed.Recommendation, stated) {
+				t.Errorf("%s: the probe is %+v, but stating its ratio gives %q in place of %q", log, p, stated.Changes, guessed.Recommendation.Changes)
 			}
-			paysAtSomeRatio = paysAtSomeRatio || p.Pays
+			verdicts[p.Pays]++
 		}
-		if len(probes) == 0 || paysAtSomeRatio != want {
-			t.Errorf("%s: probes = %+v, want one that pays: %t", log, probes, want)
+		if len(verdicts) != 2 {
+			t.Errorf("%s: probes = %+v, want one that pays and one that does not", log, guessed.Probes)
 		}
 	}
 }
@@ -172,4 +173,11 @@ func TestGuessedUplinksAloneRecommendNoTopology(t *testing.T) {
 			t.Errorf("%s: changes = %q, with narrow uplinks = %+v; want topology: %t", name, r.Changes, r.NarrowUplinks, c.isAdvised)
 		}
 	}
+}
+
+// addsTopology reports whether the recommendation for a stated ratio places jobs by topology. A first Kueue always has a Topology
+// of hosts, so it counts only if the guessed ratio does not call for it too.
+func addsTopology(guessed, stated *metrics.Recommendation) bool {
+	has := func(r *metrics.Recommendation, change string) bool { return slices.Contains(r.Changes, change) }
+	return has(stated, "topology") || has(stated, "locality") || has(stated, "gang-admission") && !has(guessed, "gang-admission")
 }

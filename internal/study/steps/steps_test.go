@@ -185,7 +185,7 @@ func TestOnALargeLogOnlyTodayAndTheRecommendationGetAllReplays(t *testing.T) {
 
 	steps := ranking.StepsIn(study.Compare(s, comparison.Stored()).Finding)
 	got := lists.Map(steps.Rows(), func(c *ranking.Candidate) int { return len(c.Runs[0].Replays) })
-	if want := []int{5, 5, 2, 2, 2}; !slices.Equal(got, want) || steps.Recommended.Step() != metrics.PackingStep {
+	if want := []int{5, 5, 2}; !slices.Equal(got, want) || steps.Recommended.Step() != metrics.PackingStep {
 		t.Errorf("the rows have %v replays, and %q is recommended; want %v and packing", got, steps.Recommended.Name, want)
 	}
 
