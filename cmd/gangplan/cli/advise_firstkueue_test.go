@@ -382,3 +382,19 @@ func TestMadeUpJobsKeepGangAdmissionAndTopologyApart(t *testing.T) {
 		}
 	}
 }
+
+func TestATopologyOfHostsSaysWhatItAssumesAboutRacks(t *testing.T) {
+	fulltest.Only(t, "it runs several searches")
+	const advise = "advise ../../../internal/study/steps/testdata/calm.csv --nodes 3x11x8 --policy per-pod --replays 1 -o table --require "
+	for flags, want := range map[string]bool{
+		"gang-admission --forbid locality --set uplinks=16:1": true,
+		"gang-admission --forbid locality":                    false,
+		"locality --set uplinks=16:1":                         false,
+	} {
+		var out strings.Builder
+		code := execute(t.Context(), strings.Fields(advise+flags), strings.NewReader(""), &out, &out)
+		if got := strings.Contains(out.String(), "Kueue fills equal nodes"); code != 0 || got != want {
+			t.Errorf("--require %s: exit code %d, and the note is there: %t, want %t\n%s", flags, code, got, want, &out)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/firstkueue"
@@ -93,9 +94,14 @@ const FirstKueueCode notice.Code = "first-kueue"
 func (a *Answer) FirstKueueNotes() (notes notice.List) {
 	k := a.advised.FirstKueue
 	add := func(format string, args ...any) { notes.Add(notice.Doubt(FirstKueueCode, format, args...)) }
-	switch {
-	case k == nil:
+	if k == nil {
 		return nil
+	}
+	if s := a.advised.Scenario; k.Levels == nil && s.Racks.Oversubscription > 1 && metrics.GainsFromOneDomain(s.Config) {
+		add("Kueue fills equal nodes in the order of their names, and the replay assumes that those names keep each rack together. " +
+			"If yours do not, the all-reduce stays slower than shown, so add --require locality.")
+	}
+	switch {
 	case !k.HasFiles():
 		add("gangplan writes no files for Kueue, because only a dump of the cluster shows which namespaces have the quotas of this replay.")
 		return notes
