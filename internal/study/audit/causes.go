@@ -89,8 +89,12 @@ func (a *Audit) findCauses(s *sweep, maySuspect bool) (suspects bool) {
 			continue
 		}
 
-		share := q.shareOf(found.explains)
-		if share < leastShare {
+		// A limit for users hides much of the waiting at a quota, which decides the waits once that limit is raised.
+		share, least := q.shareOf(found.explains), leastShare
+		if found.evidence.Limit.IsQuota() {
+			least *= max(0.5, 1-a.UserLimitShare)
+		}
+		if share < least {
 			continue
 		}
 
