@@ -46,7 +46,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	}
 
 	pairs := append(onlyPolicy(today), f.gap.Pairs()...)
-	raised, err := s.fewestWithRaise(asked, f, pairs)
+	raised, err := s.fewestWithRaise(asked, f, pairs, asked.raisesQuotas()) // nodes without a quota add nothing
 	if raised != nil {
 		f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
 		f.Choice.CoveringQuotas, f.Choice.raise = quotagap.RaisedGPUQuotas(f.gap), pairs
@@ -69,7 +69,8 @@ func (s *search) withQuotas(q *Question, nodes int, pairs []string) (*Point, err
 }
 
 // fewestWithRaise returns the smallest cluster that suffices with the pairs of a raise, or nil unless that saves nodes.
-func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (*Point, error) {
+// Unless nodesMayHelp, it tries only today's.
+func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string, nodesMayHelp bool) (*Point, error) {
 	points := map[int]*Point{} // by the nodes to buy
 	suffices := func(toBuy int) (bool, error) {
 		p, err := s.withQuotas(q, q.todaysNodes+toBuy, pairs)
@@ -87,8 +88,8 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (
 	}
 
 	// 2. Try one node fewer than the choice, and bisect downwards if that suffices. Nodes of several kinds cannot be compared by
-	// their number, and those without a quota add nothing.
-	if f.Choice == nil || f.buysOffer() || len(q.kinds) > 1 || !q.raisesQuotas() {
+	// their number.
+	if f.Choice == nil || f.buysOffer() || len(q.kinds) > 1 || !nodesMayHelp {
 		return nil, nil
 	}
 	fewer := f.Choice.point.Nodes() - q.todaysNodes - 1

@@ -1,17 +1,19 @@
 package size
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file puts a higher limit for each user before a purchase. That limit stays on any number of nodes.
 
-// A raisedUsers is today's nodes with a higher limit for each user.
+// A raisedUsers is a cluster with a higher limit for each user.
 type raisedUsers struct {
 	quotagap.UserRaise
 	point *Point
@@ -57,18 +59,46 @@ func (s *search) raiseUserLimit(asked *Question, f *PolicyResult, today *scenari
 	f.raisedUsers, err = neededUserRaise(today, func(pairs []string) (*Point, error) {
 		return s.withQuotas(asked, asked.todaysNodes, append(onlyPolicy(today), pairs...))
 	})
-	if f.raisedUsers == nil {
+	if err != nil {
 		return false, err
 	}
 
-	pairs := append(onlyPolicy(today), f.raisedUsers.Pairs()...)
-	raised, err := s.fewestWithRaise(asked, f, pairs)
-	if raised == nil {
+	var chosen *raisedUsers
+	if f.raisedUsers != nil {
+		chosen = &raisedUsers{UserRaise: f.raisedUsers.UserRaise}
+		chosen.point, err = s.fewestWithRaise(asked, f, append(onlyPolicy(today), chosen.Pairs()...), true)
+	}
+	if err == nil && f.Choice == nil && (chosen == nil || chosen.point == nil) {
+		chosen, err = s.raiseWithNodes(asked, today)
+	}
+	if err != nil || chosen == nil || chosen.point == nil {
 		return false, err
 	}
-	f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
-	f.Choice.UserLimit, f.Choice.raise = &f.raisedUsers.UserRaise, pairs
-	return true, err
+	f.unraised, f.Choice = f.Choice, asked.choiceOf(chosen.point, f.Today)
+	f.Choice.UserLimit, f.Choice.raise = &chosen.UserRaise, append(onlyPolicy(today), chosen.Pairs()...)
+	return true, nil
+}
+
+// raiseWithNodes serves a target that neither nodes nor a raise meet alone. On a full cluster, a raise may help only after the
+// purchase. It returns the fewest nodes that suffice with the usual raise or, if none do, with the next one. The result may be nil.
+func (s *search) raiseWithNodes(q *Question, today *scenario.Scenario) (*raisedUsers, error) {
+	usual, mostToBuy := quotagap.UsualUserRaise(today), s.largestPurchase()-q.todaysNodes
+	if usual == nil || mostToBuy < 1 || len(q.kinds) > 1 {
+		return nil, nil
+	}
+	for _, raise := range lists.Filter(quotagap.UserRaises(today), func(r quotagap.UserRaise) bool { return r.GPUs >= usual.GPUs }) {
+		least, err := decide.LeastOf(1, []int{mostToBuy}, func(toBuy int) (*Point, error) {
+			p, err := s.withQuotas(q, q.todaysNodes+toBuy, append(onlyPolicy(today), raise.Pairs()...))
+			if err != nil || !p.Met {
+				return nil, err
+			}
+			return p, nil
+		})
+		if err != nil || least != nil {
+			return &raisedUsers{raise, least}, err
+		}
+	}
+	return nil, nil
 }
 
 // raisesUserLimit reports whether the choice begins with a higher limit for each user.
