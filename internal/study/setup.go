@@ -38,6 +38,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Excluded:       metrics.Exclusions(c, s.LimitedUplinks),
 		RandomFailures: c.Failures.IsRandom(),
 		GPUs:           metrics.GPUsOf(c),
+		UserLimit:      metrics.UserLimitOf(c),
 		OneNode:        len(c.Cluster.Nodes) == 1,
 		PodsFillNodes:  PodsFillNodes(c),
 		Feedback:       c.Feedback,

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/userlimit"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -21,6 +22,8 @@ type Setup struct {
 	RenamesTopology bool `json:"renames_topology,omitempty"`
 	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
+	// UserLimit is nil unless all users have a limit.
+	UserLimit *UserLimit `json:"user_limit,omitempty"`
 	// BorrowsAnyGPU says that some queue is in a cohort, and that the policy lets it take any free GPU, unlike Kueue.
 	BorrowsAnyGPU bool `json:"borrows_any_gpu,omitempty"`
 	// LiftsQuotas says that the policy has been told not to take the quotas for limits, which is how its queues borrow.
@@ -290,4 +293,19 @@ func hasOneRack(c *topology.Cluster) bool { return hardware.GPURacks(c) <= 1 }
 func (e *Estimates) LackMostLimits() bool {
 	const most = 0.5
 	return e != nil && !e.Actual && e.WithoutLimit > most
+}
+
+// A UserLimit is the most GPUs that each user may have at once, beside those of the cluster.
+type UserLimit struct {
+	GPUs        float64 `json:"gpus"`
+	ClusterGPUs float64 `json:"cluster_gpus"`
+}
+
+// UserLimitOf returns nil unless all users have a limit.
+func UserLimitOf(c *sim.Config) *UserLimit {
+	limits := hardware.Of(c).UserLimits
+	if limits == nil || limits.Common == userlimit.None {
+		return nil
+	}
+	return &UserLimit{float64(limits.Common) / topology.Milli, float64(c.Cluster.Capacity()[topology.GPU]) / topology.Milli}
 }

@@ -81,7 +81,7 @@ var waitCauseLabels = [sim.NumWaitCauses]string{
 	sim.ReasonTopology:     "no topology domain has room",
 	sim.WaitNeverFits:      "they can never fit",
 	sim.WaitDeactivated:    "they are deactivated",
-	sim.WaitUserLimit:      "their user is at the limit of GPUs",
+	sim.WaitUserLimit:      "users have reached their limit of GPUs",
 	sim.WaitLoop:           "jobs are caught in a loop of evictions",
 }
 

@@ -46,8 +46,26 @@ func (e *Effect) onUnfitWork(ofAllJobs string) (main string, further []answer.Se
 		fmt.Sprintf("For all jobs together, %s.", ofAllJobs))...)
 }
 
-// MayFillSentence says that the busy teams to which a change gives more GPUs may fill those too. It is nil without such teams.
+// MayFillSentence says that the busy teams or users to which a change gives more GPUs may fill those too. It is nil without any.
 func MayFillSentence(today, after *Candidate) []answer.Sentence {
+	return slices.Concat(usersMayFill(today, after), teamsMayFill(today, after))
+}
+
+func usersMayFill(today, after *Candidate) []answer.Sentence {
+	if len(today.Runs) == 0 || len(after.Runs) == 0 {
+		return nil
+	}
+	switch before, raised := today.setup().UserLimit, after.setup().UserLimit; {
+	case before == nil || before.GPUs >= before.ClusterGPUs || raised != nil && raised.GPUs <= before.GPUs:
+		return nil
+	case raised == nil || raised.GPUs >= raised.ClusterGPUs:
+		return answer.Reservation.Of("A single user can then take the whole cluster, so any shorter waits hold only for the same jobs.")
+	default:
+		return answer.Reservation.Of(fmt.Sprintf("A single user can then take %s of the %s GPUs.", text.Trimmed(raised.GPUs, 3), text.Number(raised.ClusterGPUs, 0)))
+	}
+}
+
+func teamsMayFill(today, after *Candidate) []answer.Sentence {
 	f := fitOf(today, after)
 	if f == nil || f.mayFill == nil {
 		return nil
