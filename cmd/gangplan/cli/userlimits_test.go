@@ -64,3 +64,53 @@ func TestABacktestOfStatedLimitsIsNoFairTest(t *testing.T) {
 		}
 	}
 }
+
+func TestAFullClusterGetsARaiseWithNodesIfNeitherSuffices(t *testing.T) {
+	inLogOfLimitedUsers(t, 3)
+	brief, headline := briefOf(t, "size log.csv --nodes 3x8 --policy backfill --quotas user:*=8 --target wait.p95_seconds<=1h --replays 1")
+	if !strings.Contains(headline, "from 8 to 16 GPUs") || !strings.Contains(headline, "buy") {
+		t.Errorf("size does not both raise the limit and buy nodes:\n%s", brief)
+	}
+}
+
+func TestAnswersSayWhatOneUserCanTakeAfterARaise(t *testing.T) {
+	inLogOfLimitedUsers(t, 6)
+	for command, want := range map[string]string{
+		"run --set userLimit=16":        "A single user can then take 16 of the 128 GPUs.",
+		"sweep --vary userLimit=8,none": "A single user can then take the whole cluster",
+		"run --set userLimit=4":         "",
+	} {
+		brief, _ := briefOf(t, command+" log.csv --nodes 16x8 --policy backfill --quotas user:*=8 --replays 1")
+		brief = strings.Join(strings.Fields(strings.ReplaceAll(brief, "> ", "")), " ")
+		if !strings.Contains(brief, want) || want == "" && strings.Contains(brief, "A single user") {
+			t.Errorf("%s: want %q in\n%s", command, want, brief)
+		}
+	}
+}
+
+func TestALimitOnRunningJobsIsNoLimitOnGPUs(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, c := range []struct {
+		sizes       []int // of the jobs of successive days
+		want, never string
+	}{
+		{[]int{4}, "A limit of 3 running jobs for each user fits the log as well", "Review the limit"},
+		{[]int{4, 1, 1}, "3 running jobs for each user", "Raise the limit"},
+	} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours,user\n"
+		for day := range 28 {
+			for user := range 6 {
+				for job := range 9 {
+					log += fmt.Sprintf("%d,2,%d,%d,u%d\n", 24*day, c.sizes[day%len(c.sizes)], 2*(job/3), user)
+				}
+			}
+		}
+		if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		brief, _ := briefOf(t, "run log.csv --nodes 32x8 --policy backfill --replays 1")
+		if words := strings.Join(strings.Fields(brief), " "); !strings.Contains(words, c.want) || strings.Contains(words, c.never) {
+			t.Errorf("jobs of %v GPUs: want %q and not %q in\n%s", c.sizes, c.want, c.never, brief)
+		}
+	}
+}

@@ -33,6 +33,7 @@ const (
 	FactLowered         FactCode = "lowered-quotas"
 	FactQuotaSum        FactCode = "quotas-exceed-cluster"
 	FactUserLimits      FactCode = "inferred-user-limits"
+	FactUserJobs        FactCode = "user-limit-may-count-jobs"
 	FactStrictOrder     FactCode = "inferred-strict-order"
 	FactFairShare       FactCode = "inferred-fair-share"
 	FactBorrowing       FactCode = "inferred-borrowing"
@@ -126,6 +127,7 @@ var factNotes = map[FactCode]Note{
 	FactLowered:      shown(value),
 	FactQuotaSum:     shown("the inferred quotas add up to " + value),
 	FactUserLimits:   shown("each user's GPUs are limited to the peak at which users waited, as with --quotas " + quotedValue),
+	FactUserJobs:     shown("the limit for each user fits the log as well if it counts running jobs, of which it allows " + value),
 	FactStrictOrder:  shown("the queues have StrictFIFO here, since the logged jobs started in order"),
 	FactFairShare:    shown("Slurm has fair share with equal shares here, since logged jobs passed those of other users"),
 	FactBorrowing:    shown("the queues borrow here, since the log's jobs ran above their quotas"),

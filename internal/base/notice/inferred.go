@@ -17,6 +17,7 @@ type Inferred struct {
 	QuotaSum string // of today's Quotas, beside the GPUs of the cluster, if it exceeds those
 
 	UserLimits string // the entries of --quotas for users, of which the first is for all
+	UserJobs   string // the running jobs of a limit that fits the log as well as UserLimits does, or ""
 
 	Hosts       string // the kinds of node of --nodes hosts, whose fact comes with the nodes
 	UnusedHosts string // why the hosts of the jobs give no pools
@@ -89,6 +90,7 @@ func (i Inferred) Facts() (facts Facts) {
 	add(FactLowered, i.Lowered)
 	add(FactQuotaSum, i.QuotaSum)
 	add(FactUserLimits, i.UserLimits)
+	add(FactUserJobs, i.UserJobs)
 	addIf(FactStrictOrder, i.StrictOrder)
 	addIf(FactFairShare, i.FairShare)
 	addIf(FactBorrowing, i.Borrowing)
@@ -114,6 +116,7 @@ func (fs Facts) Inferred() Inferred {
 		Lowered:     fs.valueOf(FactLowered),
 		QuotaSum:    fs.valueOf(FactQuotaSum),
 		UserLimits:  fs.valueOf(FactUserLimits),
+		UserJobs:    fs.valueOf(FactUserJobs),
 		StrictOrder: fs.Has(FactStrictOrder),
 		FairShare:   fs.Has(FactFairShare),
 		Borrowing:   fs.Has(FactBorrowing),

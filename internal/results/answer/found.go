@@ -33,6 +33,7 @@ func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	limit, exceptions := shown.UserLimit()
 	add(limit != "" && exceptions == 0, ofUsers, "each user seems to have a limit of %s GPUs", limit)
 	add(exceptions > 0, ofUsers, "each user seems to have a limit of %s GPUs, apart from %s who had more", limit, text.Count(exceptions, "user"))
+	add(shown.UserJobs != "", ofUsers, "a limit of %s running jobs for each user fits the log as well. If your site has that limit, change it by the same factor", shown.UserJobs)
 	add(shown.Victims != "", inferNothing, "the scheduler seems to preempt the jobs of %s", shown.Victims)
 	add(shown.BeyondQuotas != "", inferNothing, "the jobs of %s seem to run on idle GPUs, outside the teams' quotas", shown.BeyondQuotas)
 	add(shown.StrictOrder, inferNothing, "the queues seem to use StrictFIFO, since the logged jobs started in order")

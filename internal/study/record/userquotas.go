@@ -99,7 +99,7 @@ func StateUserLimits(e *study.Evaluator, list string) error {
 		return fmt.Errorf("--quotas: the log also has the %s %s: expected GPUs for each; 'user:*=GPUS' gives one value to all others",
 			text.Plural(len(missing), "user", "users"), text.Few(missing, 5))
 	}
-	facts := e.Base.Facts.Without(notice.FactUserLimits, notice.FactUnknownUsers)
+	facts := e.Base.Facts.Without(notice.FactUserLimits, notice.FactUserJobs, notice.FactUnknownUsers)
 	if len(unknown) > 0 && s.TraceFormat != "" {
 		facts = facts.With(notice.Fact{Code: notice.FactUnknownUsers, Value: text.Few(unknown, 5)})
 	}
@@ -138,30 +138,29 @@ func userLimitsOf(quotas []Quota) *file.UserLimits {
 	return limits
 }
 
-// UserLimitsIn returns the list for StateUserLimits that replays the limit at which the users of a log waited. It is "" if the audit
-// names no such cause.
-func UserLimitsIn(s *scenario.Scenario) string {
+// UserLimitIn returns the limit at which the users of a log waited, and which its scenario lacks. It is nil if the audit names none.
+func UserLimitIn(s *scenario.Scenario) *metrics.RecordedLimit {
 	// Without a column of users, the tenants stand for them, unless they are known to be teams.
 	tenantsAreTeams := s.TraceFormat == "sacct" || hardware.Of(s.Config).TenantsAreTeams
 	if !scenario.HasUsers(s.Config) || !namesUsers(s) && tenantsAreTeams {
-		return ""
+		return nil
 	}
 	a := auditRecordWith((*audit.Cache).UpToQuotas, s)
 	if a.Audit == nil {
-		return ""
+		return nil
 	}
 	for _, cause := range a.Causes {
 		if l := cause.Evidence.Limit; l != nil && l.Kind == metrics.OfUser {
-			return userQuotas(l)
+			return l
 		}
 	}
-	return ""
+	return nil
 }
 
-// userQuotas writes a limit of users with its exceptions. It is "" if the limit may be one on running jobs that the users have set
+// UserQuotas writes a limit of users with its exceptions, as a list for StateUserLimits. It is "" if the limit is nil, or may be one on running jobs that the users have set
 // themselves: a chain of jobs, the throttle of an array, or the peak of a single user whose jobs have one size.
-func userQuotas(l *metrics.RecordedLimit) string {
-	if l.GPUs == 0 || l.Jobs == 1 || l.OfArrays || l.Jobs > 0 && len(l.Names) == 1 {
+func UserQuotas(l *metrics.RecordedLimit) string {
+	if l == nil || l.GPUs == 0 || l.Jobs == 1 || l.OfArrays || l.Jobs > 0 && len(l.Names) == 1 {
 		return ""
 	}
 	pairs := []string{Quota{userPrefix + allOthers, l.GPUs}.pair()}

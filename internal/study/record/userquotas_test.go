@@ -60,7 +60,7 @@ func TestOnlyALimitOfTheSiteIsReplayed(t *testing.T) {
 		"one user's equal jobs":   {metrics.RecordedLimit{Names: several[:1], GPUs: 16, Jobs: 4}, ""},
 		"a limit of running jobs": {metrics.RecordedLimit{Names: several, Jobs: 4}, ""},
 	} {
-		if got := userQuotas(&c.limit); got != c.want {
+		if got := UserQuotas(&c.limit); got != c.want {
 			t.Errorf("%s: quotas = %q, want %q", name, got, c.want)
 		}
 	}

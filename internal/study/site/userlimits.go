@@ -3,6 +3,7 @@ package site
 import (
 	"cmp"
 	"context"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -24,17 +25,29 @@ func inferUserLimits(ctx context.Context, c *cluster) (*cluster, error) {
 	if s == nil {
 		return c, nil
 	}
-	shown := c.facts.Shown
-	shown.UserLimits = record.UserLimitsIn(s)
+	shown, limit := c.facts.Shown, record.UserLimitIn(s)
+	shown.UserLimits = record.UserQuotas(limit)
 	if shown.UserLimits == "" {
 		return c, nil
+	}
+	if limit.Jobs > 0 {
+		shown.UserJobs = strconv.FormatInt(limit.Jobs, 10)
 	}
 
 	unlimited, err := c.fitOf(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	return c.try(ctx, shown, func(limited record.Fit) bool { return limited.DelaysTheSameJobs(unlimited) && !limited.NeverRunsMuch() })
+	limited, err := c.try(ctx, shown, func(fit record.Fit) bool { return fit.DelaysTheSameJobs(unlimited) && !fit.NeverRunsMuch() })
+	if err != nil || limited == c || limit.Jobs == 0 {
+		return limited, err
+	}
+
+	// If users also waited at that number of running jobs while they had fewer GPUs, the limit is on jobs. A raise of the GPUs would do nothing.
+	if rest := record.UserLimitIn(limited.asLogged()); rest != nil && rest.Jobs == limit.Jobs {
+		return c, nil
+	}
+	return limited, nil
 }
 
 // setUserLimits follows setLimits, since a tenant that becomes a queue no longer stands for a user.

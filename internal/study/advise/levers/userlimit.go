@@ -20,10 +20,12 @@ func raiseUserLimits(s *Setup) *Edit {
 	e.UndoRisks = []string{"A waiting job that is larger than the lower limit can then never start."}
 
 	// gangplan has not seen where the site keeps this limit, so it writes no command.
-	const (
-		inSlurm   = "Slurm has this limit as MaxTRESPerUser of a QOS, or as GrpTRES of each user's association."
-		elsewhere = "Your scheduler knows no users, so change the limit in the program that enforces it."
-	)
+	inSlurm := "Slurm has this limit as MaxTRESPerUser of a QOS, or as GrpTRES of each user's association."
+	const elsewhere = "Your scheduler knows no users, so change the limit in the program that enforces it."
+	if jobs := s.File.Facts.Inferred().UserJobs; jobs != "" {
+		e.Caveat += " The log also fits a limit of " + jobs + " running jobs for each user. If your site has that limit, raise it by the same factor."
+		inSlurm += "\nA limit on running jobs is MaxJobsPerUser of a QOS, or MaxJobs of an association."
+	}
 	switch root {
 	case "backfill", "slurm":
 		e.instructUserRaise(SlurmFile, raise, inSlurm)
