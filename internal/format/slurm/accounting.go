@@ -57,5 +57,5 @@ func (a Accounting) BillingWeights() (cpu, gpu float64) {
 	return rounded(cpu), rounded(gpu)
 }
 
-// AccountingOf returns that of a *traces.Trace.
+// AccountingOf returns the Accounting of a *traces.Trace.
 func AccountingOf(trace interface{ accounting() *Accounting }) *Accounting { return trace.accounting() }
