@@ -135,7 +135,7 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.OptionsSlide, deck.StepsSlide}},
 		"schedule": {command: "plan docs/guides/quarter.csv --nodes 25x8 --policy backfill --quotas none --target p95<=3h --growth llm=10% --through 2026-11-30",
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.StepsSlide}, lacks: []deck.Kind{deck.OptionsSlide, deck.GainsSlide}},
-		"no-decision": {command: "plan held.csv --nodes 4x8 --policy kueue --target p95<=1h", panels: 1, lacks: []deck.Kind{deck.CausesSlide, deck.StepsSlide, deck.GainsSlide}},
+		"no-decision": {command: "plan held.csv --nodes 4x8 --policy kueue --target p95<=1h", panels: 1, lacks: []deck.Kind{deck.CausesSlide, deck.StepsSlide, deck.GainsSlide, deck.TrustSlide}},
 		"no-waits": {command: "plan log.csv --nodes 2x8 --quotas none --policy kueue --target p95<=10m", figure: func(row answer.Row) float64 { return row.ExpectedWait.Expected }, before: at(0), after: advised,
 			panels: 1, marksSizes: true, has: []deck.Kind{deck.StepsSlide}},
 		"new-plan": {command: "plan new --target p95<=4h --seeds 1", panels: 1, marksSizes: true, lacks: []deck.Kind{deck.StepsSlide, deck.PeriodSlide, deck.GainsSlide}},
@@ -189,7 +189,7 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 				}
 			}
 			for _, kind := range append(c.has, deck.TrustSlide, deck.TermsSlide) {
-				if slideOf(slides, kind) == nil {
+				if slideOf(slides, kind) == nil && !slices.Contains(c.lacks, kind) {
 					t.Errorf("the deck lacks its slide of the kind %q", kind)
 				}
 			}

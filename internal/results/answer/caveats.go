@@ -56,6 +56,9 @@ func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
 	// Unknown quotas stop a plan, so the answers that lead up to one keep them too. Nor may a size seem checked if it is not.
 	// Nor may it seem to follow rules that the user has given, and that were left out.
 	kept := []notice.Code{notice.QueuesPooled, notice.NoRecord, notice.RulesLeftOut}
+	if a.Brief.Misses != nil && notes.OfWeight(notice.MayChange).Has(notice.GroupsMiss) { // nor may much of the work seem to meet a target that it misses
+		kept = append(kept, notice.GroupsMiss)
+	}
 	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(kept...))
 	minor := notes.OfWeight(notice.MayChange).Without(kept...)
 	if a.Brief.ExplainsIgnored != nil {

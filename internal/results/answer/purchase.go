@@ -93,7 +93,7 @@ func (m Margin) Around(quotas string, figures []Sentence) []Sentence {
 	}
 	onQuotas := Reservation.Of(quotas)
 	if m.SaferQuotas != "" {
-		onQuotas = append(onQuotas, Reservation.Of(fmt.Sprintf("For the safer size, raise %s.", m.SaferQuotas))...)
+		onQuotas = append(onQuotas, Likelihood.Of(fmt.Sprintf("For the safer size, raise %s.", m.SaferQuotas))...)
 	}
 	return slices.Concat(m.Chances(), onQuotas, figures)
 }

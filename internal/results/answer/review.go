@@ -52,7 +52,8 @@ type Review struct {
 
 	Changes []Step // of the scheduler
 	Needs   []Step // the sizes for more demand
-	Losses  string // what the changes cost some jobs, beside the waits of the teams
+	// These are sentences on what the changes cost some jobs, beside the waits of the teams.
+	Losses, Requeues string
 
 	// These describe a sweep.
 	IsOfSweep   bool

@@ -29,7 +29,7 @@ type Sentence struct {
 	Text string
 	// Short takes the place of Text and Hint in the format brief. It may be "".
 	Short string
-	// Everyday takes the place of Text on a first slide that has the decision in everyday words. It may be "".
+	// Everyday takes the place of Text among the risks of a deck. It may be "".
 	Everyday string
 	// Code identifies the sentence. One that words a note has the code of that note. It may be "".
 	Code notice.Code

@@ -33,6 +33,7 @@ type Opening struct {
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
 	QuotaAction string `json:"quota_action,omitempty"` // as in Brief
+	Misses      []Miss `json:"large_misses,omitempty"` // likewise
 
 	Schedule *ScheduleTable `json:"schedule,omitempty"`
 	Scope    Scope          `json:"scope,omitzero"`
@@ -116,6 +117,7 @@ func (o *Opening) Brief() *Brief {
 		Scope:     o.Scope,
 		Schedule:  o.Schedule,
 		Holds:     o.Holds,
+		Misses:    o.Misses,
 
 		QuotaAction:   o.QuotaAction,
 		HoldsAreAside: o.HoldsAreAside,

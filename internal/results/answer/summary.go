@@ -24,10 +24,7 @@ type Summary struct {
 	Points []Point // at most four
 	Chart  BarChart
 	Foot   string // says whether the figures are recorded or simulated, and of which jobs
-	// Limits has all sentences that limit the decision, of which the Points have room for few.
-	Limits []string
-	// OnChance is the sentence on a future month, if the decision buys nothing and has no weightier risk. Otherwise it is "".
-	OnChance string
+	Risks  []Risk // all of the answer, the weightiest first
 }
 
 // A Point is one or two sentences under a label.
@@ -58,7 +55,6 @@ type summing struct {
 	headline []Sentence
 	holds    Holds
 	metric   string // of the chart
-	unit     timeUnit
 }
 
 // Summary returns the summary of an answer that has a Brief.
@@ -68,12 +64,12 @@ func (a *Answer) Summary() Summary {
 	s := &summing{Answer: a, review: a.Review(), ruling: a.Result().Ruling, holds: a.Holds()}
 	s.headline = Without(leading.Sentences, Remedy)
 	s.metric = s.metricOfOptions()
-	s.unit = unitFor(s.times(), s.review.BoundSeconds)
 
 	var sum Summary
 	switch {
 	case len(s.headline) == 0:
 		sum.Title = a.Brief.Subject
+		s.addRisks(&sum)
 	case s.ruling.Kind == Effect && a.Brief.Effect != nil:
 		sum = s.ofEffect()
 	case s.review.Networks != nil && s.decides() && !s.matchesPoorly():
@@ -93,9 +89,6 @@ func (a *Answer) Summary() Summary {
 	sum.Ruling, sum.Foot = s.ruling, s.footOf(sum.Chart)
 	if sum.Chart.Metric == "" && s.isPlain() && !s.hangsOnOtherTarget() && s.metric == p95Metric { // no heading says what the title's wait is
 		sum.Foot += " The wait is the time within which 95% of jobs start."
-	}
-	if s.review.Networks == nil { // otherwise those limit the choice of a scheduler, which is not the question
-		sum.Limits = s.reservations()
 	}
 	return sum
 }
@@ -155,14 +148,14 @@ func (s *summing) matchesPoorly() bool {
 func (s *summing) ofHeadline() Summary {
 	sum := Summary{Title: s.headline[0].Text, Chart: s.chart()}
 	why := Texts(Only(s.headline[1:], Decision, Figures))
-	risks := s.risks(Texts(Only(s.headline, Likelihood))...)
+	risks := risksOf(ChanceRisk, BusierMonth, joined(Texts(Only(s.headline, Likelihood))...))
 	var first []string
 
 	switch {
 	case s.ruling.Kind == CannotTell && s.Lead() == CauseLeads:
-		why, risks, first = s.onWaiting(), s.reservations(), []string{s.onSearch()}
+		why, first = s.onWaiting(), []string{s.onSearch()}
 	case s.ruling.Kind == CannotTell: // its reservations are the reason
-		why, risks = slices.Concat(s.reservations(), why), nil
+		why = slices.Concat(s.reservations(), why)
 		if months := s.Brief.Scope.Purchases; len(months) > 0 && months[0].IsOutgrown {
 			first = []string{"Make the plan again from the later jobs of the log, before you decide what to buy."}
 		}
@@ -176,7 +169,7 @@ func (s *summing) ofHeadline() Summary {
 		why = []string{fmt.Sprintf("The purchase is for all your targets: %s.", s.Brief.Target.Bounds), "The first target alone would take fewer nodes."}
 	}
 	if s.ruling.Kind == OutOfReach && len(s.ruling.Changes) > 0 { // its headline has only those changes
-		risks = slices.Insert(risks, 0, "None of the simulated options meets the target.")
+		risks = append(risks, risksOf(StopRisk, "", "None of the simulated options meets the target.")...)
 	}
 
 	sum.add(WhyPoint, append([]string{s.onHangs()}, why...)...)
@@ -185,7 +178,7 @@ func (s *summing) ofHeadline() Summary {
 	} else if s.buysNow() {
 		sum.add(CostPoint, s.onPurchaseCost())
 	}
-	sum.add(RiskPoint, risks...)
+	s.addRisks(&sum, risks...)
 	sum.add(FirstPoint, first...)
 	return sum
 }
@@ -198,6 +191,14 @@ func (sum *Summary) add(label PointLabel, sentences ...string) {
 		sum.Points = append(sum.Points, Point{label, strings.Join(given[:min(len(given), most)], " ")})
 	}
 }
+
+// says reports whether a point has a sentence already.
+func (sum *Summary) says(sentence string) bool {
+	return slices.ContainsFunc(sum.Points, func(p Point) bool { return strings.Contains(p.Text, sentence) })
+}
+
+// joined makes one text of those of some sentences that are not "".
+func joined(sentences ...string) string { return strings.Join(SentencesOf(sentences...), " ") }
 
 // title makes a sentence of a clause, after the conditions of the decision.
 func (s *summing) title(clause string) string {
@@ -237,9 +238,6 @@ func (s *summing) footOf(c BarChart) string {
 		return "The chart has the recorded figures of " + jobs + "."
 	case c.Basis == Estimated:
 		return "Today's wait is recorded. The other figures are estimates, from a simulation of " + jobs + "."
-	}
-	if s.isUnchecked() {
-		return "The figures come from a simulation of " + jobs + ". The log has no waits to check them against."
 	}
 	return "The figures come from a simulation of " + jobs + "."
 }

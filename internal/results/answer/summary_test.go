@@ -101,14 +101,16 @@ func TestASummaryKeepsTheConditionsOfItsDecision(t *testing.T) {
 	}
 }
 
-func TestAllTimesOfASummaryHaveOneUnit(t *testing.T) {
+func TestATimeOfASummaryHasNoFractionOfItsUnit(t *testing.T) {
 	for _, c := range []struct {
-		times []float64
-		bound float64
-		want  string
-	}{{[]float64{64800, 10000}, 21600, "hour"}, {[]float64{7900, 114}, 3600, "minute"}, {[]float64{30000, 500}, 900, "minute"}, {[]float64{900000, 90000}, 0, "day"}} {
-		if got := unitFor(c.times, c.bound).name; got != c.want {
-			t.Errorf("the unit of %v and a target of %g is the %s, want the %s", c.times, c.bound, got, c.want)
+		before, after float64
+		want          string
+	}{
+		{64800, 10080, "from 18 to 2.8 hours"}, {64800, 720, "from 18 hours to 12 minutes"}, {3590, 1, "from 1.0 hours to 1 second"},
+		{900000, 90000, "from 10 days to 25 hours"}, {114, 0, "from 1.9 minutes to 0 seconds"},
+	} {
+		if got := fromTo(c.before, c.after); got != c.want {
+			t.Errorf("%gs and %gs are %q, want %q", c.before, c.after, got, c.want)
 		}
 	}
 }

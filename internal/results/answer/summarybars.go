@@ -3,7 +3,8 @@ package answer
 import (
 	"cmp"
 	"fmt"
-	"slices"
+	"math"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -42,59 +43,48 @@ const (
 
 const minuteSeconds, hourSeconds, daySeconds = 60, 3600, 86400
 
-// A timeUnit is the one unit of all times in a summary.
-type timeUnit struct {
-	name    string
-	seconds float64
+// unitOf returns the unit in which a time is easiest to read, with its seconds. So no slide says "0.2 hours".
+func unitOf(seconds float64) (unit string, length float64) {
+	switch {
+	case seconds < minuteSeconds-0.5:
+		return "second", 1
+	case seconds < hourSeconds-minuteSeconds/2:
+		return "minute", minuteSeconds
+	case seconds < 5*daySeconds:
+		return "hour", hourSeconds
+	}
+	return "day", daySeconds
 }
 
-// unitFor returns the unit in which some times and a target, which may be 0, are easiest to compare.
-func unitFor(times []float64, bound float64) timeUnit {
-	if bound > 0 {
-		times = append(slices.Clip(times), bound)
+// timeInWords writes a time with the digits of a table, as "2.8 hours".
+func timeInWords(seconds float64) string {
+	unit, length := unitOf(seconds)
+	if amount := seconds / length; length > 1 && amount < 9.95 {
+		return text.Number(amount, 1) + " " + unit + "s"
 	}
-	if len(times) == 0 {
-		return timeUnit{"hour", hourSeconds}
-	}
-	switch least, most := slices.Min(times), slices.Max(times); {
-	case most < hourSeconds, most < 4*hourSeconds && least < hourSeconds/10, most < daySeconds && bound > 0 && bound < hourSeconds:
-		return timeUnit{"minute", minuteSeconds}
-	case most > 5*daySeconds && least > daySeconds/2:
-		return timeUnit{"day", daySeconds}
-	}
-	return timeUnit{"hour", hourSeconds}
-}
-
-// number writes a time without its unit, with the digits of a table.
-func (u timeUnit) number(seconds float64) string {
-	switch amount := seconds / u.seconds; {
-	case seconds < 1:
-		return "0"
-	case amount < 0.05:
-		return "under 0.1"
-	case amount < 9.95:
-		return text.Number(amount, 1)
-	default:
-		return text.Number(amount, 0)
-	}
-}
-
-func (u timeUnit) words(seconds float64) string { return u.number(seconds) + " " + u.name + "s" }
-
-// exact writes a target.
-func (u timeUnit) exact(seconds float64) string {
-	if seconds == u.seconds {
-		return "1 " + u.name
-	}
-	return text.Trimmed(seconds/u.seconds, 2) + " " + u.name + "s"
+	return text.Count(int(math.Round(seconds/length)), unit)
 }
 
 // TargetInWords writes the seconds of a target, as "6 hours".
-func TargetInWords(seconds float64) string { return unitFor(nil, seconds).exact(seconds) }
+func TargetInWords(seconds float64) string {
+	unit, length := unitOf(seconds)
+	if seconds == length {
+		return "1 " + unit
+	}
+	return text.Trimmed(seconds/length, 2) + " " + unit + "s"
+}
 
 // fromTo words a change, as "from 18 to 2.8 hours".
-func (u timeUnit) fromTo(before, after float64) string {
-	return fmt.Sprintf("from %s to %s", u.number(before), u.words(after))
+func fromTo(before, after float64) string {
+	return fromToWords(timeInWords(before), timeInWords(after))
+}
+
+// fromToWords names the unit of two times only once, if it is the same.
+func fromToWords(before, after string) string {
+	if number, unit, _ := strings.Cut(before, " "); strings.HasSuffix(after, unit) {
+		before = number
+	}
+	return fmt.Sprintf("from %s to %s", before, after)
 }
 
 const p95Metric = "wait.p95_seconds"
@@ -158,29 +148,10 @@ func (s *summing) figureOf(row *Row) *float64 {
 
 // boundOf begins the figure of a row that is the high end of a range, and is otherwise "".
 func (s *summing) boundOf(row *Row) string {
-	if r := row.ExpectedWait; s.review.Metric != "" && r != nil && !row.MeanDecides && s.unit.number(r.Low) != s.unit.number(r.High) {
+	if r := row.ExpectedWait; s.review.Metric != "" && r != nil && !row.MeanDecides && timeInWords(r.Low) != timeInWords(r.High) {
 		return "at most "
 	}
 	return ""
-}
-
-// times returns those that the chart of the summary may have.
-func (s *summing) times() (times []float64) {
-	if s.matchesPoorly() {
-		return lists.Map(s.recordedBars(), func(b Bar) float64 { return b.Value })
-	}
-	if s.ruling.Kind == Effect && s.Brief.Effect != nil {
-		return lists.Map(s.effectBars(), func(b Bar) float64 { return b.Value })
-	}
-	if s.review.Networks != nil {
-		return lists.Map(s.networkBars(), func(b Bar) float64 { return b.Value })
-	}
-	for _, row := range s.review.Options {
-		if seconds := s.figureOf(&row); seconds != nil {
-			times = append(times, *seconds)
-		}
-	}
-	return times
 }
 
 // chart returns the options of the answer, unless it has no simulated figure that a reader may rely on.
@@ -206,7 +177,7 @@ func (s *summing) chart() BarChart {
 		if value == nil || s.isIdleOffer(row) {
 			continue
 		}
-		bar := Bar{Label: row.Name, Role: OptionBar, Value: *value, Text: s.boundOf(&row) + s.unit.words(*value)}
+		bar := Bar{Label: row.Name, Role: OptionBar, Value: *value, Text: s.boundOf(&row) + timeInWords(*value)}
 		if s.metric == "" {
 			c.Heading, bar.Text = capital(row.Deciding.Title), row.Deciding.Text
 		}
@@ -234,13 +205,13 @@ func (s *summing) targetMark() string {
 	if s.review.BoundSeconds == 0 {
 		return ""
 	}
-	return " (target: " + s.unit.exact(s.review.BoundSeconds) + ")"
+	return " (target: " + TargetInWords(s.review.BoundSeconds) + ")"
 }
 
 // timed gives some bars the texts of their times.
-func (s *summing) timed(bars []Bar) []Bar {
+func timed(bars []Bar) []Bar {
 	return lists.Map(bars, func(b Bar) Bar {
-		b.Text = s.unit.words(b.Value)
+		b.Text = timeInWords(b.Value)
 		return b
 	})
 }
@@ -267,7 +238,7 @@ func (s *summing) recordedMetric() string {
 }
 
 func (s *summing) recordedChart() BarChart {
-	c := BarChart{Heading: headingOf(s.recordedMetric()), Metric: s.recordedMetric(), Basis: Recorded, Bars: s.timed(s.recordedBars())}
+	c := BarChart{Heading: headingOf(s.recordedMetric()), Metric: s.recordedMetric(), Basis: Recorded, Bars: timed(s.recordedBars())}
 	if c.Metric == s.review.Metric {
 		c.Heading += s.targetMark()
 	}

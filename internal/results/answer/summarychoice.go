@@ -55,11 +55,11 @@ func (s *summing) ofChoice() Summary {
 		sum.add(CostPoint, "It needs no new nodes. The work of changing the scheduler is not counted here.")
 	}
 
-	var onChance []string
+	var risks []Risk
 	if after.Replays == 1 && s.review.Log != nil {
-		onChance = []string{"The figures come from a single run, so a small difference can be chance."}
+		risks = risksOf(GraveRisk, "", "The figures come from a single run, so a small difference can be chance.")
 	}
-	sum.add(RiskPoint, append(s.risks(onChance...), s.onNoLoser())...)
+	s.addRisks(&sum, risks...)
 	sum.add(FirstPoint, s.preparations()...)
 	return sum
 }
@@ -130,13 +130,13 @@ func (s *summing) ofNetworks() Summary {
 	case n.Worse == nil:
 	case n.advisesOnNetwork():
 		const format = "%s %s, and use %s. Under %s, %s would raise the delay %s"
-		title = fmt.Sprintf(format, verb, n.Enough.Name, n.Advised.Scheduler, n.Scheduler, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
+		title = fmt.Sprintf(format, verb, n.Enough.Name, n.Advised.Scheduler, n.Scheduler, n.Worse.Name, fromTo(n.Enough.Seconds, n.Worse.Seconds))
 	case n.Enough == n.Fastest:
-		title = fmt.Sprintf("%s%s %s, because %s would raise the delay %s", under, verb, n.Enough.Name, n.Worse.Name, s.unit.fromTo(n.Enough.Seconds, n.Worse.Seconds))
+		title = fmt.Sprintf("%s%s %s, because %s would raise the delay %s", under, verb, n.Enough.Name, n.Worse.Name, fromTo(n.Enough.Seconds, n.Worse.Seconds))
 	default:
 		title = fmt.Sprintf("%s%s are enough, but %s would slow the jobs", under, n.Enough.Name, n.Worse.Name)
 	}
-	sum := Summary{Title: s.title(title), Chart: BarChart{Heading: headingOf(n.Metric), Metric: n.Metric, Basis: Simulated, Bars: s.timed(s.networkBars())}}
+	sum := Summary{Title: s.title(title), Chart: BarChart{Heading: headingOf(n.Metric), Metric: n.Metric, Basis: Simulated, Bars: timed(s.networkBars())}}
 
 	why := []string{"Uplinks are the network links between racks, and 4:1 has a quarter as many as 1:1."}
 	if n.Worse != nil {
@@ -144,7 +144,14 @@ func (s *summing) ofNetworks() Summary {
 	}
 	sum.add(WhyPoint, why...)
 	sum.add(CostPoint, "Fewer uplinks need fewer switches, whose prices are not counted here.")
-	sum.add(RiskPoint, s.networkRisks()...)
+	var risks []Risk
+	if n.GuessesTraffic && !notice.List(s.Findings).Has(notice.GuessedModels) {
+		risks = risksOf(GraveRisk, notice.GuessedModels, everydayRisks[notice.GuessedModels])
+	}
+	if n.GuessesRoutes {
+		risks = append(risks, risksOf(GraveRisk, StatesNetwork, "The figures assume Ethernet, and may differ on InfiniBand.")...)
+	}
+	s.addRisks(&sum, risks...)
 
 	var first []string
 	switch {
@@ -155,35 +162,10 @@ func (s *summing) ofNetworks() Summary {
 		first = append(first, "Choose the scheduler before the network.")
 	}
 	if own := n.Advised; own != nil && !n.advisesOnNetwork() {
-		first = append(first, fmt.Sprintf("With %s, use %s, whose delay is %s.", own.Name, own.Scheduler, s.unit.words(own.Seconds)))
+		first = append(first, fmt.Sprintf("With %s, use %s, whose delay is %s.", own.Name, own.Scheduler, timeInWords(own.Seconds)))
 	}
 	sum.add(FirstPoint, first...)
 	return sum
-}
-
-// networkRisks leaves out the reservations and the doubts that only limit the choice of a scheduler.
-func (s *summing) networkRisks() (risks []string) {
-	n := s.review.Networks
-	if n.GuessesTraffic {
-		risks = append(risks, "The jobs' network traffic is a guess, so measure it before you buy a network.")
-	}
-	risks = append(risks, lists.Map(s.holds.InHeadline(), s.onTest)...)
-	for _, doubt := range s.Doubts().OfWeight(notice.MayReverse).Without(notice.GuessedModels, notice.MayPack, notice.LongHold, notice.NoRecord) {
-		isOfScheduler := doubt.Code == notice.GroupsLose || len(doubt.Policies) > 0
-		if !isOfScheduler && s.holds.Test(doubt.Code) == nil {
-			risks = append(risks, SentencesOf(doubt.ForPage())[0])
-		}
-	}
-	if s.review.IsNewCluster {
-		risks = append(risks, madeUpRisk)
-	}
-	if s.isUnchecked() {
-		risks = append(risks, uncheckedRisk)
-	}
-	if n.GuessesRoutes {
-		risks = append(risks, "The figures assume Ethernet, and may differ on InfiniBand.")
-	}
-	return risks
 }
 
 // effectBars have both sides for the team that gains most and for the team that loses most. All jobs together stand in for a missing one.
@@ -229,7 +211,7 @@ func (s *summing) effectChart() BarChart {
 		return s.recordedChart()
 	}
 
-	c := BarChart{Heading: headingOf(p95Metric), Metric: p95Metric, Basis: Simulated, Bars: s.timed(s.effectBars())}
+	c := BarChart{Heading: headingOf(p95Metric), Metric: p95Metric, Basis: Simulated, Bars: timed(s.effectBars())}
 	if s.Brief.Effect.LeastWaitSeconds != nil && len(c.Bars) == 2 {
 		c.Bars[1].Text = "at least " + c.Bars[1].Text
 		if c.Bars[1].Role == AdvisedBar {
@@ -256,15 +238,15 @@ func (s *summing) ofEffect() Summary {
 	}
 	if losing != nil {
 		sum.add(LosesPoint, s.onTeams(losing, "loses"))
-	} else if e.IsPlain && s.Brief.Teams != nil && s.Brief.Teams.IsOfWhatIf {
-		sum.add(LosesPoint, s.onNoLoser())
+	} else if e.IsPlain && s.nobodyLoses() {
+		sum.add(LosesPoint, "No team clearly loses.")
 	}
 
-	overall := Texts(Only(s.headline[1:], Decision, Figures))
+	overall := Texts(slices.DeleteFunc(Only(s.headline[1:], Decision, Figures), s.hasPointOn))
 	if before, after := e.Before.P95WaitSeconds, e.After.P95WaitSeconds; e.IsPlain && before != nil && after != nil {
-		moves := map[int]string{-1: "falls", 0: "goes", 1: "rises"}[e.Waits] + " " + s.unit.fromTo(*before, *after)
-		if s.unit.number(*before) == s.unit.number(*after) {
-			moves = "stays at " + s.unit.words(*after)
+		moves := map[int]string{-1: "falls", 0: "goes", 1: "rises"}[e.Waits] + " " + fromTo(*before, *after)
+		if timeInWords(*before) == timeInWords(*after) {
+			moves = "stays at " + timeInWords(*after)
 		}
 		overall = []string{fmt.Sprintf("The wait of %s %s.", cmp.Or(e.Jobs, "all jobs together"), moves)}
 		if len(gaining) == 1 && len(losing) == 1 && e.Waits > 0 && e.Jobs == "" {
@@ -277,8 +259,25 @@ func (s *summing) ofEffect() Summary {
 	} else {
 		sum.add(WhyPoint, overall...)
 	}
-	sum.add(RiskPoint, s.risks()...)
+	s.addRisks(&sum)
 	return sum
+}
+
+// nobodyLoses reports whether a what-if has measured all teams, and none of them loses or may lose.
+func (s *summing) nobodyLoses() bool {
+	teams := s.Brief.Teams
+	isInDoubt := func(c TeamChange) bool { return c.Outcome == Loses || c.MayLose || c.IsUnknown }
+	return teams != nil && teams.IsOfWhatIf && teams.Lacking == 0 && !s.matchesPoorly() && !slices.ContainsFunc(teams.Changes, isInDoubt)
+}
+
+// hasPointOn reports whether the points on the teams of a what-if say what a sentence of its headline does.
+func (s *summing) hasPointOn(own Sentence) bool {
+	teams := s.Brief.Teams
+	if s.ruling.Kind != Effect || teams == nil || !teams.IsOfWhatIf {
+		return false
+	}
+	strands := lists.Filter(teams.Changes, func(c TeamChange) bool { return c.MoreUndoneJobs != 0 })
+	return own.Code == OnChangedTeam || own.Code == OnStrandedJobs && len(strands) == 1 && !strands[0].IsShort
 }
 
 // effectTitle says whether the waits get longer or shorter, for all jobs or for the jobs around an outage.

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -171,74 +170,6 @@ func (s *summing) onBurst() string {
 	return fmt.Sprintf("One burst of %s caused %s of the logged waiting, and may not recur.", text.Count(b.Days, "day"), percent(b.Share))
 }
 
-const (
-	uncheckedRisk = "The log has no waits, so nothing confirms the simulated ones."
-	madeUpRisk    = "The jobs are made up, and real jobs may need more."
-)
-
-// reservations returns the sentences that limit the headline, apart from those that a summary has in other words.
-func (s *summing) reservations() (sentences []string) {
-	trend := s.Brief.Scope.Trend
-	for _, own := range Only(s.headline[min(1, len(s.headline)):], Reservation) {
-		isOfRise := s.isPlain() && trend.IsRising() && strings.Contains(own.Text, riseOf(trend))
-		switch {
-		case isOfRise || own.Text == s.QuotaAction() || s.holds.Test(own.Code) != nil:
-		case s.review.IsPlain && own.Everyday != "":
-			sentences = append(sentences, own.Everyday)
-		default:
-			sentences = append(sentences, own.Text)
-		}
-	}
-	return sentences
-}
-
-// risks returns the sentences for the point Risk, the weightiest first. chances are those on a future month.
-func (s *summing) risks(chances ...string) []string {
-	tests := s.holds.InHeadline()
-	if worst := s.holds.Worst(); tests == nil && worst >= 0 && s.holds.Tests[worst].IsOverstated && s.holds.Tests[worst].Outcome == metrics.Fails {
-		tests = s.holds.Tests[worst : worst+1]
-	}
-	risks := lists.Map(tests, s.onTest)
-	if s.matchesPoorly() {
-		risks = slices.Insert(risks, min(1, len(risks)), "The simulation does not reproduce the recorded waits well, so its forecasts are unsure.")
-	}
-	if s.review.IsNewCluster {
-		risks = append(risks, madeUpRisk)
-	}
-	risks = slices.Concat(risks, s.reservations(), s.review.Savings, chances)
-
-	if teams := s.Brief.Teams; teams != nil && !teams.IsOfWhatIf && !s.matchesPoorly() {
-		if losers := teams.with(Loses); losers != nil {
-			risks = append(risks, s.onTeams(losers, "loses"))
-		}
-	}
-	if grave := s.Doubts().OfWeight(notice.MayReverse).Without(notice.MayPack); risks == nil && len(grave) > 0 { // the point First has that
-		return SentencesOf(grave[0].ForPage())[:1]
-	}
-	return risks
-}
-
-// onTest words a test that the headline names.
-func (s *summing) onTest(t Held) string {
-	opening, noun := capital(t.Clause), s.nounFor(t.Metric)
-	missesBound := t.Outcome == metrics.Fails && t.Instead == "" && t.Seconds != nil && *t.Seconds > s.holds.BoundSeconds
-	switch isOfSize := s.holds.Decision.IsOfSize(); {
-	case isOfSize && missesBound && t.IsOverstated && !s.matchesPoorly():
-		return fmt.Sprintf("%s, the %s could reach %s and miss the target, although the simulation probably overstates that.", opening, noun, s.unit.words(*t.Seconds))
-	case isOfSize && missesBound && t.Code == notice.LastWeeks:
-		return fmt.Sprintf("The %s was %s in the last four weeks, and that may be the new normal.", noun, s.unit.words(*t.Seconds))
-	case isOfSize && missesBound && t.Nodes == nil && !s.holds.LacksGrowth && !s.matchesPoorly():
-		return fmt.Sprintf("%s, the %s would be %s, which misses the target.", opening, noun, s.unit.words(*t.Seconds))
-	case isOfSize && missesBound && t.Nodes == nil:
-		return opening + ", the cluster would miss the target."
-	case isOfSize || t.Instead != "":
-		return s.holds.Sentence(t)
-	case s.holds.Decision == metrics.EffectMeasured:
-		return opening + ", the change has the opposite effect."
-	}
-	return opening + ", this advice does not hold."
-}
-
 // preparations returns the steps that precede the decision.
 func (s *summing) preparations() (steps []string) {
 	if s.isMostlyUnexplained() {
@@ -304,11 +235,11 @@ func (s *summing) onTeams(teams []TeamChange, verb string) string {
 	case c.EndsJobsEarly:
 		clause = "some jobs of " + name + " end early"
 	case c.waitShows() && c.Outcome == Loses && s.Brief.Effect != nil && s.Brief.Effect.LeastWaitSeconds != nil:
-		clause = fmt.Sprintf("the wait of %s rises from %s to at least %s", name, s.unit.words(*c.Today.P95WaitSeconds), s.unit.words(*c.After.P95WaitSeconds))
+		clause = fmt.Sprintf("the wait of %s rises from %s to at least %s", name, timeInWords(*c.Today.P95WaitSeconds), timeInWords(*c.After.P95WaitSeconds))
 	case c.waitShows():
-		clause = fmt.Sprintf("the wait of %s %s %s", name, moves, s.unit.fromTo(*c.Today.P95WaitSeconds, *c.After.P95WaitSeconds))
+		clause = fmt.Sprintf("the wait of %s %s %s", name, moves, fromTo(*c.Today.P95WaitSeconds, *c.After.P95WaitSeconds))
 	case before != nil && after != nil:
-		clause = fmt.Sprintf("the average delay of %s %s %s", name, moves, s.unit.fromTo(*before, *after))
+		clause = fmt.Sprintf("the average delay of %s %s %s", name, moves, fromTo(*before, *after))
 	default:
 		clause = name + " " + verb
 	}
@@ -316,14 +247,4 @@ func (s *summing) onTeams(teams []TeamChange, verb string) string {
 		clause += ", and " + text.CountOf(others, "more team "+verb, "more teams "+strings.TrimSuffix(verb, "s"))
 	}
 	return text.Sentence(clause)
-}
-
-// onNoLoser is "" unless all teams were measured, and none of them loses or may lose.
-func (s *summing) onNoLoser() string {
-	teams := s.Brief.Teams
-	isInDoubt := func(c TeamChange) bool { return c.Outcome == Loses || c.MayLose || c.IsUnknown }
-	if teams == nil || teams.Lacking > 0 || s.matchesPoorly() || slices.ContainsFunc(teams.Changes, isInDoubt) {
-		return ""
-	}
-	return "No team clearly loses."
 }

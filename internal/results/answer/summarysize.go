@@ -25,13 +25,13 @@ func (s *summing) sides() (before, after *Row) {
 func (s *summing) gain() string {
 	before, after := s.sides()
 	from, to := s.figureOf(before), s.figureOf(after)
-	if from == nil || to == nil || s.metric == "" || s.matchesPoorly() || *to >= *from || s.unit.number(*from) == s.unit.number(*to) {
+	if from == nil || to == nil || s.metric == "" || s.matchesPoorly() || *to >= *from || timeInWords(*from) == timeInWords(*to) {
 		return ""
 	}
 	if s.boundOf(after) != "" {
-		return fmt.Sprintf("the %s from %s to at most %s", nounOf(s.metric), s.unit.words(*from), s.unit.words(*to))
+		return fmt.Sprintf("the %s from %s to at most %s", nounOf(s.metric), timeInWords(*from), timeInWords(*to))
 	}
-	return fmt.Sprintf("the %s %s", nounOf(s.metric), s.unit.fromTo(*from, *to))
+	return fmt.Sprintf("the %s %s", nounOf(s.metric), fromTo(*from, *to))
 }
 
 // goal follows "a chance of". It names today's figure if that misses the target.
@@ -44,9 +44,9 @@ func (s *summing) goal() string {
 	case bound == 0:
 		return "meeting the target"
 	case today == nil || *today <= bound || s.boundOf(before) != "" || s.matchesPoorly():
-		return fmt.Sprintf("keeping the %s within %s", nounOf(s.metric), s.unit.exact(bound))
+		return fmt.Sprintf("keeping the %s within %s", nounOf(s.metric), TargetInWords(bound))
 	}
-	return fmt.Sprintf("cutting the %s from %s to %s", nounOf(s.metric), s.unit.number(*today), s.unit.exact(bound))
+	return fmt.Sprintf("cutting the %s %s", nounOf(s.metric), fromToWords(timeInWords(*today), TargetInWords(bound)))
 }
 
 // chance returns the chance of the ruling's size. A size that buys nothing may have spare nodes, so only its low end is known.
@@ -63,6 +63,8 @@ func (s *summing) chance(buys bool) Chance {
 	}
 }
 
+const busierMonth = "A busier month can miss the target."
+
 func (s *summing) ofSize() Summary {
 	toBuy, action := *s.ruling.NodesToBuy, ""
 	makesChanges := s.ruling.Kind == MakeChanges || s.ruling.Kind == ChangeAndBuy
@@ -75,24 +77,16 @@ func (s *summing) ofSize() Summary {
 
 	sum := Summary{Title: s.title(s.sizeTitle(action)), Chart: s.chart()}
 	chance := s.chance(toBuy > 0)
-	var onChance []string
-	if toBuy == 0 && chance != (Chance{}) || s.ruling.BuyAfter == AfterChanges && chance != (Chance{}) { // otherwise the title has it
-		onChance = []string{fmt.Sprintf("A future month may be busier, and has %s of meeting the target.", chance.asObject())}
+	var onChance, onSafer string
+	switch {
+	case chance == (Chance{}):
+	case s.buysNow(): // the title has the chance
+		onChance = busierMonth
+	default:
+		onChance = fmt.Sprintf("A future month may be busier, and has %s of meeting the target.", chance.asObject())
 	}
 	if r := s.ruling; r.HasSaferSize() {
-		onChance = append(onChance, s.onSafer(r.SaferToBuy(), s.review.SaferCost, r.ChanceWithHeadroom))
-	}
-
-	if onChance == nil && chance != (Chance{}) {
-		onChance = []string{"A future month has other jobs, and a busier one can miss the target."}
-	}
-
-	if toBuy == 0 && s.isUnchecked() {
-		onChance = slices.Insert(onChance, 0, uncheckedRisk)
-	}
-	risks := s.risks(onChance...)
-	if toBuy == 0 && chance != (Chance{}) && !s.isUnchecked() && risks[0] == onChance[0] {
-		sum.OnChance = risks[0]
+		onSafer = s.onSafer(r.SaferToBuy(), s.review.SaferCost, r.ChanceWithHeadroom)
 	}
 
 	first := s.preparations()
@@ -120,7 +114,7 @@ func (s *summing) ofSize() Summary {
 		sum.add(WhyPoint, s.reasonsToBuy()...)
 		sum.add(CostPoint, s.onTotal(), cmp.Or(s.onPurchaseCost(), "No price was given for the nodes."))
 	}
-	sum.add(RiskPoint, risks...)
+	s.addRisks(&sum, risksOf(ChanceRisk, BusierMonth, joined(onChance, onSafer))...)
 	sum.add(FirstPoint, first...)
 	return sum
 }
@@ -180,7 +174,7 @@ func (s *summing) onKeptWait() string {
 	if wait == nil || s.review.BoundSeconds == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Over the whole period the %s %s %s, and the target is %s.", nounOf(s.metric), verb, s.unit.words(*wait), s.unit.exact(s.review.BoundSeconds))
+	return fmt.Sprintf("Over the whole period the %s %s %s, and the target is %s.", nounOf(s.metric), verb, timeInWords(*wait), TargetInWords(s.review.BoundSeconds))
 }
 
 func (s *summing) reasonsToBuy() []string {
@@ -256,9 +250,9 @@ func (s *summing) ofSchedule() Summary {
 	case len(orders) == 1:
 		purchase = "buy " + schedule.inWords(orders)
 	case len(orders) > 1 && orders[0].by == months[0].By: // that month begins as the log ends
-		purchase = fmt.Sprintf("buy %s in steps, the first %d as soon as you can", text.Count(total, "node"), orders[0].nodes)
+		purchase = fmt.Sprintf("buy %s in steps, %d of them as soon as you can", text.Count(total, "node"), orders[0].nodes)
 	case len(orders) > 1:
-		purchase = fmt.Sprintf("buy %s in steps, the first %d by %s", text.Count(total, "node"), orders[0].nodes, schedule.dayOf(orders[0].by))
+		purchase = fmt.Sprintf("buy %s in steps, %d of them by %s", text.Count(total, "node"), orders[0].nodes, schedule.dayOf(orders[0].by))
 	}
 	if chance != (Chance{}) {
 		purchase += fmt.Sprintf(", for %s of %s", chance.asObject(), s.goal())
@@ -278,20 +272,14 @@ func (s *summing) ofSchedule() Summary {
 	sum.Chart = BarChart{Heading: "Nodes needed in " + monthOf(last), Basis: Simulated, Bars: []Bar{
 		nodesBar("Today", TodayBar, schedule.Today), nodesBar(withChance("The minimum", chance), AdvisedBar, *last.Nodes),
 	}}
-	var onSafer []string
+	var onSafer string
 	if safer := last.NodesWithHeadroom; safer != nil && *safer > *last.Nodes {
 		label := "The safer size"
 		if c := last.ChanceWithHeadroom; c != nil {
 			label = withChance(label, Chance{*c, *c})
 		}
 		sum.Chart.Bars = append(sum.Chart.Bars, nodesBar(label, OptionBar, *safer))
-		onSafer = []string{"The minimum has no room for a busier month.", s.onSafer(*safer-schedule.Today, last.AddedCostWithHeadroom, last.ChanceWithHeadroom)}
-		if total == 0 || s.onBurst() != "" {
-			onSafer = onSafer[1:]
-		}
-	}
-	if total > 0 && s.onBurst() != "" && s.review.Savings == nil {
-		onSafer = slices.Insert(onSafer, 0, s.onBurst())
+		onSafer = joined(busierMonth, s.onSafer(*safer-schedule.Today, last.AddedCostWithHeadroom, last.ChanceWithHeadroom))
 	}
 
 	// 3. The points have the growth, which no log shows.
@@ -302,7 +290,11 @@ func (s *summing) ofSchedule() Summary {
 	} else {
 		sum.add(CostPoint, s.review.Declined)
 	}
-	sum.add(RiskPoint, s.risks(onSafer...)...)
+	risks := risksOf(ChanceRisk, BusierMonth, onSafer)
+	if total > 0 && s.review.Savings == nil {
+		risks = append(risks, risksOf(GraveRisk, "", s.onBurst())...)
+	}
+	s.addRisks(&sum, risks...)
 	first := s.preparations()
 	if len(orders) > 1 && orders[0].by == months[0].By {
 		first = append(first, "Order at once, because each month may miss the target until its nodes run. You need "+schedule.inWords(orders)+".")

@@ -44,7 +44,7 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	}
 	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
 		c := cases[at]
-		notes.Add(notice.Doubt(notice.GroupsLose, "But under %s with %s, %s.", c.best[0].Name, c.Setting, shortLosses(c.Losses)))
+		notes.Add(notice.Doubt(notice.GroupsLose, "Under %s with %s, %s.", c.best[0].Name, c.Setting, shortLosses(c.Losses)))
 	}
 	notes.Add(RunNotes(all)...)
 	for _, c := range cases {

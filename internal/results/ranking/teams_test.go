@@ -115,7 +115,7 @@ func TestTheWordsOnTheTeams(t *testing.T) {
 		{today[0], today[1], replayedTeam("c", 3, 10, 36_000)},
 		{{Name: "a", Jobs: 100}},
 	} {
-		fmt.Fprintln(&got, effectOnTeams(today, slices.Concat(changed, today[len(changed):])).onTeams())
+		fmt.Fprintln(&got, answer.Texts(effectOnTeams(today, slices.Concat(changed, today[len(changed):])).onTeams()))
 	}
 	reporttest.Golden(t, "teams.golden", got.String())
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // onTeams returns the sentences of a headline that name the team which gains most, and the team which loses most.
-func (e *Effect) onTeams() (sentences []string) {
+func (e *Effect) onTeams() (sentences []answer.Sentence) {
 	if e.teams == nil {
 		return nil
 	}
@@ -19,15 +19,19 @@ func (e *Effect) onTeams() (sentences []string) {
 	first := func(outcome answer.TeamOutcome) *answer.TeamChange {
 		return lists.Find(changes, func(c *answer.TeamChange) bool { return c.Outcome == outcome })
 	}
+	name := func(c *answer.TeamChange, verb string) []answer.Sentence {
+		return append(sentences, answer.Sentence{Role: answer.Figures, Code: answer.OnChangedTeam, Text: e.onTeam(*c, verb)})
+	}
+	say := func(words string) []answer.Sentence { return append(sentences, answer.Figures.Of(words)...) }
 	gainer, loser := first(answer.Gains), first(answer.Loses)
 	if gainer != nil {
-		sentences = append(sentences, e.onTeam(*gainer, "gains"))
+		sentences = name(gainer, "gains")
 	}
 	if e.Shortfalls != nil { // the headline begins with those who lose their work
 		return sentences
 	}
 	if loser != nil {
-		return append(sentences, e.onTeam(*loser, "loses"))
+		return name(loser, "loses")
 	}
 
 	// A headline must not call a change harmless if a tier loses, or if some team may.
@@ -40,16 +44,16 @@ func (e *Effect) onTeams() (sentences []string) {
 	case isUnknown, hidesCutWork, e.changesPreemption(), e.topTierLoses():
 		return sentences
 	case len(rising) > answer.MostTeams:
-		return append(sentences, fmt.Sprintf("The job delay rises for %s and falls for %d, but for each of them that may be chance.",
+		return say(fmt.Sprintf("The job delay rises for %s and falls for %d, but for each of them that may be chance.",
 			text.Count(len(rising), "team"), len(doubtful)-len(rising)))
 	case mayLose != "":
-		return append(sentences, mayLose)
+		return say(mayLose)
 	case e.teams.Lacking > 0:
-		return append(sentences, fmt.Sprintf("None of the %d largest teams clearly loses.", len(changes)))
+		return say(fmt.Sprintf("None of the %d largest teams clearly loses.", len(changes)))
 	case gainer != nil:
-		return append(sentences, "No team clearly loses.")
+		return say("No team clearly loses.")
 	}
-	return []string{"No team clearly gains or loses."}
+	return say("No team clearly gains or loses.")
 }
 
 // teamsWith returns those with an outcome, the largest change first.

@@ -83,7 +83,7 @@ func TestAnEffectFollowsTheHighestTier(t *testing.T) {
 	} {
 		e := NewEffect("a change", side("on", 600), c.after)
 		if (e.TierTrade() != "") != c.isTrade || (e.onTeams() != nil) != c.sparesTeams {
-			t.Errorf("%s: trade = %v and teams = %q, want %v and %v", c.name, e.changesPreemption(), e.onTeams(), c.isTrade, c.sparesTeams)
+			t.Errorf("%s: trade = %v and teams = %q, want %v and %v", c.name, e.changesPreemption(), answer.Texts(e.onTeams()), c.isTrade, c.sparesTeams)
 		}
 	}
 }

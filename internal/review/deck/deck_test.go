@@ -353,8 +353,8 @@ func withReview(r *Result, review answer.Review) {
 	r.Answer.Brief.Review = func() answer.Review { return review }
 }
 
-func codesOf(notes notice.List) []notice.Code {
-	return lists.Map(notes, func(n notice.Note) notice.Code { return n.Code })
+func codesOf(risks []answer.Risk) []notice.Code {
+	return lists.Map(risks, func(r answer.Risk) notice.Code { return r.Note.Code })
 }
 
 func TestTheWeightiestRisksComeFirstAndTheAppendixHasTheRest(t *testing.T) {
@@ -365,16 +365,24 @@ func TestTheWeightiestRisksComeFirstAndTheAppendixHasTheRest(t *testing.T) {
 		notice.Warning(notice.GroupsMiss, "Harm."), notice.Doubt("grave", "Grave."),
 	}
 	shown, others := r.risks()
-	if got, want := codesOf(shown), []notice.Code{"grave", notice.GroupsMiss, notice.ShortLog}; !slices.Equal(got, want) || !slices.Equal(codesOf(others), []notice.Code{"lesser"}) {
+	if got, want := codesOf(shown), []notice.Code{"grave", notice.ShortLog, notice.GroupsMiss}; !slices.Equal(got, want) || !slices.Equal(codesOf(others), []notice.Code{"lesser"}) {
 		t.Errorf("risks = %q and others = %q, want %q and the lesser one", got, codesOf(others), want)
 	}
 	if s := r.trust(); s.Title != "Grave." || !slices.Equal(s.Table.Bold, []int{0}) {
 		t.Errorf("the slide has the title %q and marks %v, want the first risk", s.Title, s.Table.Bold)
 	}
 
-	r.Answer.Findings = append(r.Answer.Findings, notice.Each("more", notice.MayReverse, "First.", "Second.", "Third.")...)
-	if shown, _ := r.risks(); len(shown.OfWeight(notice.MayReverse)) != 4 {
-		t.Errorf("risks = %q, want all four that could reverse the answer", codesOf(shown))
+	r.Answer.Findings = append(r.Answer.Findings, notice.Each("more", notice.MayReverse, "A.", "B.", "C.", "D.", "E.")...)
+	if shown, _ := r.risks(); len(shown) != 6 {
+		t.Errorf("risks = %q, want the six that could reverse the answer", codesOf(shown))
+	}
+}
+
+func TestASingleRiskHasNoSlide(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.Answer.Brief.Check, r.Answer.Findings = &metrics.LogCheck{Match: "good"}, notice.Findings{notice.Warning(notice.GroupsMiss, "Harm.")}
+	if _, others := r.risks(); r.trust() != nil || len(others) != 1 {
+		t.Errorf("the slide is %+v and the appendix has %q, want the risk in the appendix alone", r.trust(), codesOf(others))
 	}
 }
 
@@ -388,7 +396,7 @@ func TestTheSlideOnRisksMarksTheTestThatFails(t *testing.T) {
 		}
 		r.Answer.Brief.Holds = &metrics.Holds{Decision: metrics.NodesKept, BoundSeconds: 3600, Tests: tests}
 		s := r.trust()
-		if isNamed := s.Title == r.Answer.Holds().Sentence(tests[1]); !slices.Equal(s.Table.Bold, want) || isNamed != (want != nil) || len(s.Table.Rows) != 3 {
+		if isNamed := strings.Contains(s.Title, "5% more demand"); !slices.Equal(s.Table.Bold, want) || isNamed != (want != nil) || len(s.Table.Rows) != 3 {
 			t.Errorf("%s: %q marks %v of %q, want %v", outcome, s.Title, s.Table.Bold, s.Table.Rows, want)
 		}
 	}

@@ -35,7 +35,7 @@ func (r Result) gains() *Slide {
 
 	c := r.gainsChart()
 	s := &Slide{Kind: GainsSlide, Title: r.gainsTitle(), Chart: c, Terms: meaningsOf(p95Wait, jobDelay), Foot: r.footOf(c)}
-	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.Answer.Review().Losses)
+	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.Answer.Review().Losses, r.Answer.Review().Requeues)
 	if r.teamsLackWhatIf() {
 		s.Words = plots.JoinSentences("The chart compares this option with today's cluster without the what-if, and not with the what-if alone.", s.Words)
 	}

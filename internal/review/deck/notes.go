@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 // This file has the assumptions in the appendix of a deck.
@@ -24,13 +23,15 @@ const leastPoints = 11
 func (r Result) assumptions() []*Slide {
 	t := &figure.Table{Header: []string{"subject", "value", "source"}, Words: 3, IsAiry: true}
 	grounds := slices.Concat(r.groundsOfSite(), r.Answer.Grounds())
-	_, caveats := r.risks()
-	for i, caveat := range plots.WithMarksOf(nil, r.Answer, lists.Map(caveats, notice.Note.ForPage)) {
+	_, others := r.risks()
+	for _, risk := range others {
 		subject, source := "Caveat", answer.FromMeasuring
-		if limitsModel(caveats[i]) || r.Answer.Assumptions.Has(caveats[i].Code) {
+		if limitsModel(risk.Note) || r.Answer.Assumptions.Has(risk.Note.Code) || risk.Note.Code == answer.MadeUpJobs {
 			subject, source = "Simulation", answer.FromGuess
 		}
-		grounds = append(grounds, answer.Ground{Subject: subject, Value: caveat, Source: source})
+		if risk.Note.Code != notice.ChangeInPlace { // the inferred settings have their own rows
+			grounds = append(grounds, answer.Ground{Subject: subject, Value: risk.Text, Source: source})
+		}
 	}
 	t.Rows = lists.Map(lists.Distinct(grounds), func(g answer.Ground) []string { return []string{g.Subject, g.Value, string(g.Source)} })
 	slides := paginated(&Slide{Kind: AssumptionsSlide, Title: "Appendix: what the answer rests on", Table: t, Foot: r.Answer.Brief.Subject})

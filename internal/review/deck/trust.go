@@ -19,44 +19,39 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// The slide has every caveat that could reverse the answer. Lesser ones fill it up to mostDoubts, and always have room for leastLesserDoubts.
-const mostDoubts, leastLesserDoubts = 3, 2
+// The slide has every risk that a first slide could have. Lesser ones fill it up to mostRisks.
+const mostRisks = 5
 
 const (
 	doNotResize   = "Do not buy or give up nodes on these waits alone."
 	unsureFigures = "The simulation does not reproduce the recorded waits well, so the simulated figures are unsure."
+	lookForGaps   = "Look for limits, dependencies or outages that the simulation lacks."
 )
 
-// The codes of the caveats that only a deck has.
-const (
-	madeUpJobs  notice.Code = "made-up-jobs"
-	ofHeadline  notice.Code = "of-headline"
-	statedRates notice.Code = "stated-rates"
-	busierMonth notice.Code = "busier-month"
-)
-
-// trust names the worst risk in its title, and marks it in its table. If that risk is a test of the decision, the table has all tests, and
-// the weightiest caveats stand under it. Otherwise the table has those caveats, and the tests that change something. It is nil if there
-// are neither tests nor caveats.
+// trust names the first risk of the answer in its title, and marks it in its table. If that risk is a test of the decision, or if there are
+// tests and at most one risk, the table has all tests, and the other risks stand under it. Otherwise the table has the risks. It is nil if
+// that table would only repeat its title.
 func (r Result) trust() *Slide {
 	holds := withSchedulerNames(r.Answer.Holds())
 	risks, _ := r.risks()
 	if len(holds.Tests) == 0 && len(risks) == 0 {
 		return nil
 	}
+	testOf := func(risk answer.Risk) int {
+		return slices.IndexFunc(holds.Tests, func(t answer.Held) bool { return t.Code == risk.Note.Code })
+	}
 
-	s := &Slide{Kind: TrustSlide, Foot: r.subject()}
-	caveats := plots.WithMarksOf(nil, r.Answer, lists.Map(risks, notice.Note.ForPage))
-	if len(risks) > 0 && !r.testLeads(risks) {
-		s.Title = riskTitle(risks[0], caveats[0])
-		remedies := lists.Map(risks, settlementOf)
-		for _, t := range holds.Told() {
-			caveats, remedies = append(caveats, holds.Sentence(t)), append(remedies, settlements[t.Code])
-			s.Terms = meaningOfMetric(holds.Metric)
-		}
+	s := &Slide{Kind: TrustSlide, Title: "No test overturns the answer.", Foot: r.subject()}
+	if len(risks) > 1 && risks[0].Rank != answer.TestRisk {
+		s.Title = answer.SentencesOf(risks[0].Short)[0]
 		s.Table = &figure.Table{Header: []string{"risk"}, Words: 2, IsAiry: true, Bold: []int{0}}
-		s.Table.Rows = lists.Map(caveats, func(caveat string) []string { return []string{caveat} })
-		addColumn(s.Table, "what would settle it", remedies)
+		for _, risk := range risks {
+			if at := testOf(risk); at >= 0 {
+				risk.Text, s.Terms = holds.Sentence(holds.Tests[at]), meaningOfMetric(holds.Metric)
+			}
+			s.Table.Rows = append(s.Table.Rows, []string{risk.Text})
+		}
+		addColumn(s.Table, "what would settle it", lists.Map(risks, settlementOf))
 		if holding := holds.OnHolding(); holding != "" {
 			s.Table.Notes = []figure.Note{{Label: "Tests", Text: holding}}
 		}
@@ -72,43 +67,15 @@ func (r Result) trust() *Slide {
 	if slices.ContainsFunc(holds.Tests, func(t answer.Held) bool { return t.Replays == 1 }) {
 		s.Terms = plots.JoinSentences(s.Terms, "Some tests rest on a single run, so their figures can differ slightly from the other slides.")
 	}
-	s.Title = "No test overturns the answer."
-	if worst := holds.Worst(); worst >= 0 {
-		sentences := answer.SentencesOf(holds.Sentence(holds.Tests[worst]))
-		s.Title, s.Words, s.Table.Bold = sentences[0], plots.JoinSentences(append(sentences[1:], s.Words)...), []int{1 + worst}
-		if holds.Tests[worst].Code == notice.LastWeeks { // its sentence continues the headline
-			s.Title = "The target was met over the whole period, but not in the last four weeks."
+	for i, risk := range risks {
+		switch at := testOf(risk); {
+		case at < 0:
+			s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Risk", Text: plots.JoinSentences(risk.Text, settlementOf(risk))})
+		case i == 0:
+			s.Title, s.Table.Bold = answer.SentencesOf(risk.Short)[0], []int{1 + at}
 		}
-	}
-
-	var harms []string
-	for i, n := range risks {
-		switch {
-		case isHarm(n):
-			harms = lists.AppendNew(harms, shortHarms[n.Code])
-		case n.Code == notice.PoorMatch || n.Code == notice.NoRecord:
-			s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Accuracy", Text: plots.JoinSentences(caveats[i], settlementOf(n))})
-		default:
-			s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Caveat", Text: plots.JoinSentences(caveats[i], settlementOf(n))})
-		}
-	}
-	if harms != nil {
-		s.Table.Notes = append(s.Table.Notes, figure.Note{Label: "Some jobs", Text: plots.JoinSentences(append(harms, "The appendix has the figures.")...)})
 	}
 	return s
-}
-
-// shortHarms stand under a table of tests, in place of the caveats that name the jobs.
-var shortHarms = map[notice.Code]string{
-	notice.GroupsMiss: "Some groups of jobs wait longer than the target, which covers all jobs together.",
-	notice.GroupsLose: "Some groups of jobs get slower with the change.",
-}
-
-// testLeads reports whether a test of the decision weighs more than the first of some risks.
-func (r Result) testLeads(risks notice.List) bool {
-	holds := r.Answer.Holds()
-	worst := holds.Worst()
-	return worst >= 0 && (holds.Tests[worst].Outcome == metrics.Fails || len(holds.InHeadline()) > 0 || len(risks) == 0 || !risks[0].InHeadline())
 }
 
 // withSchedulerNames says Kueue where the stored tests have the label that the user typed.
@@ -125,64 +92,21 @@ func withSchedulerNames(holds answer.Holds) answer.Holds {
 	return holds
 }
 
-// riskTitle is the first sentence of the worst caveat, unless that is too long for a title.
-func riskTitle(n notice.Note, caveat string) string {
-	const mostLetters = 150
-	switch first := answer.SentencesOf(caveat); {
-	case riskTitles[n.Code] != "":
-		return riskTitles[n.Code]
-	case len(first) > 0 && len(first[0]) <= mostLetters:
-		return first[0]
-	case n.Weight == notice.StopsAnswer:
-		return "There is no answer until you settle the first risk."
+// risks divides those of the answer between their slide and the appendix, and keeps their order. The appendix has the lesser risks that
+// nothing would settle or that find no room, and a single risk that has no slide.
+func (r Result) risks() (shown, others []answer.Risk) {
+	all, holds := r.Answer.Summary().Risks, r.Answer.Holds()
+	for _, risk := range all {
+		isWorthARow := risk.Rank == answer.LesserRisk && len(shown) < mostRisks && (limitsModel(risk.Note) || settlementOf(risk) != "")
+		if risk.Rank < answer.LesserRisk || isWorthARow || holds.Test(risk.Note.Code) != nil {
+			shown = append(shown, risk)
+		} else {
+			others = append(others, risk)
+		}
 	}
-	return "The first risk below weighs most."
-}
-
-// riskTitles take the place of the caveats whose first sentence names no risk.
-var riskTitles = map[notice.Code]string{
-	notice.LogExceedsCluster: "The log does not fit this cluster, so the simulation confirms nothing.",
-	notice.ChangeInPlace:     "Some settings were inferred from the log, and the answer may change if they are wrong.",
-	statedRates:              "If demand grows faster than assumed, the schedule buys too few nodes.",
-	busierMonth:              "A busier month may miss the target.",
-	notice.GuessedModels:     "The jobs' network traffic is a guess, so the network may matter more or less than shown.",
-	notice.MayPack:           "If the scheduler already packs its jobs, today's figures are too high.",
-}
-
-// risks returns the caveats for the slide, the weightiest first, and the others for the appendix. Of equal weight, those come first that
-// are about the model of the cluster, then those on jobs that suffer, and then those that a reader can settle.
-func (r Result) risks() (shown, others notice.List) {
-	doubts, check := r.doubts(), r.Answer.Brief.Check
-	if isGraded := check != nil && check.Match != ""; !isGraded && plots.UncheckedWaits(r.Answer) != nil {
-		doubts = slices.Insert(doubts.Without(notice.NoRecord), 0, r.whyUnchecked())
+	if len(shown) == 1 && len(holds.Tests) == 0 {
+		return nil, all
 	}
-	if r.matchesPoorly() {
-		doubts = slices.Insert(doubts, 0, notice.Doubt(notice.PoorMatch, "%s", plots.JoinSentences(matchTitle(check), doNotResize)))
-	}
-	if r.schedule() != nil && !r.isOutgrown() {
-		doubts.Add(notice.Doubt(statedRates, "The rate of growth is an assumption, and is not taken from the log. Demand may grow faster or slower."))
-	}
-	summary := r.Answer.Summary()
-	if summary.OnChance != "" {
-		doubts.Add(notice.Doubt(busierMonth, "%s", summary.OnChance))
-	}
-	for _, sentence := range summary.Limits {
-		doubts.Add(notice.Doubt(ofHeadline, "%s", sentence))
-	}
-
-	rank := func(n notice.Note) int {
-		return slices.Index([]bool{n.Code == notice.LogExceedsCluster, limitsModel(n), isHarm(n), settlementOf(n) != "", true}, true)
-	}
-	slices.SortStableFunc(doubts, func(a, b notice.Note) int {
-		return cmp.Or(cmp.Compare(b.Weight, a.Weight), cmp.Compare(rank(a), rank(b)))
-	})
-	grave := len(doubts.Where(notice.Note.InHeadline))
-	shown = doubts[:min(len(doubts), max(mostDoubts, grave+leastLesserDoubts))]
-
-	holds, shortensHarms := r.Answer.Holds(), r.testLeads(shown)
-	others = r.Answer.ForSlides().Doubts().Where(func(n notice.Note) bool {
-		return (!shown.Contains(n) || shortensHarms && isHarm(n)) && holds.Test(n.Code) == nil && (n.Code != notice.NoRecord || !shown.Has(n.Code))
-	})
 	return shown, others
 }
 
@@ -200,37 +124,6 @@ func (r Result) matchesPoorly() bool {
 	check := r.Answer.Brief.Check
 	return check != nil && record.Match(check.Match) == record.Poor
 }
-
-// doubts returns the caveats that the slide may have, the weightiest first. The appendix has the lesser ones on other rows, and those
-// that nothing would settle.
-func (r Result) doubts() notice.List {
-	a, policy, holds := r.Answer.ForSlides(), r.ruling().Policy, r.Answer.Holds()
-	doubts := a.Doubts().Where(func(n notice.Note) bool {
-		isOfAnswer := policy == "" || len(n.Policies) == 0 || slices.Contains(n.Policies, policy)
-		return holds.Test(n.Code) == nil && (n.InHeadline() || isOfAnswer && (limitsModel(n) || settlementOf(n) != ""))
-	})
-	if r.ruling().Kind == answer.CannotTell { // these are about a size, which the answer does not name
-		doubts = doubts.Without(notice.GroupsMiss, notice.FitsLoggedJobs)
-	}
-
-	if a.Review().Networks != nil { // one job in one of many setups does not bear on the choice of a network
-		doubts = doubts.Without(notice.LongHold)
-	}
-
-	// A screen has these in its headline, and in the line on what the log suggests.
-	findings := notice.List(a.Findings)
-	doubts = notice.Join(findings.OfWeight(notice.StopsAnswer), doubts)
-	if r.isOutgrown() {
-		doubts.Add(notice.Each(notice.LaterJobsMiss, notice.StopsAnswer, "The later jobs of the log already miss the target on the first size of the schedule.")...)
-	}
-	inferred := lists.Find(a.Slide().Lines, func(l *answer.Line) bool { return l.Label == "Inferred" })
-	if inferred != nil && slices.ContainsFunc(findings.Only(notice.ChangeInPlace), notice.Note.InHeadline) {
-		doubts.Add(notice.Warning(notice.ChangeInPlace, "%s That is only inferred from the log.", inferred.Text))
-	}
-	return doubts
-}
-
-func isHarm(n notice.Note) bool { return n.Code == notice.GroupsMiss || n.Code == notice.GroupsLose }
 
 // limitsModel reports whether a note says that the simulated cluster differs from the real one.
 func limitsModel(n notice.Note) bool {
@@ -252,14 +145,6 @@ func (r Result) onPeriod() string {
 		return "The chart shows " + period.JobsInWords() + "."
 	}
 	return ""
-}
-
-// whyUnchecked is the caveat of an answer that has no recorded waits to compare with.
-func (r Result) whyUnchecked() notice.Note {
-	if r.Log == nil {
-		return notice.Doubt(madeUpJobs, "The jobs are made up, and real jobs may have other sizes and arrive less evenly.")
-	}
-	return notice.Doubt(notice.NoRecord, "The log does not say when its jobs started, so it cannot confirm the simulated waits.")
 }
 
 // waitsOfCheck returns the wait by which a slide compares the replay with the log. That is the p95 wait, unless another explains the match.
@@ -343,17 +228,19 @@ func matchTitle(check *metrics.LogCheck) string {
 
 // settlements says what would settle the usual doubts, for a reader who has no command line.
 var settlements = map[notice.Code]string{
-	statedRates:                     "Plan again each month, with the newest log.",
-	busierMonth:                     "Check the waits each month, and plan again if they rise.",
-	ofHeadline:                      "Decide whether to plan for this too.",
+	answer.StatedRates:              "Plan again each month, with the newest log.",
+	answer.BusierMonth:              "Check the waits each month, and plan again if they rise.",
+	answer.OfHeadline:               "Decide whether to plan for this too.",
 	notice.NoTimeLimits:             "Export a log with the jobs' time limits.",
 	notice.GuessedPods:              "Look up how the teams divide their large jobs.",
 	notice.LostFromStart:            "Ask the teams whether their jobs write checkpoints.",
 	notice.MoreDemand:               "Watch the waits as demand grows.",
 	notice.LastWeeks:                "Plan again on those weeks alone.",
-	notice.PoorMatch:                "Look for limits, dependencies or outages that the simulation lacks.",
+	answer.StatesNetwork:            "State the kind of network.",
+	notice.FairMatch:                lookForGaps,
+	notice.PoorMatch:                doNotResize + " " + lookForGaps,
 	notice.GuessedModels:            "Measure the traffic of your jobs before you buy a network.",
-	madeUpJobs:                      "Simulate a log of the jobs that your teams really run.",
+	answer.MadeUpJobs:               "Simulate a log of the jobs that your teams really run.",
 	notice.MayPack:                  "Look at the scheduler's configuration.",
 	notice.ChangeInPlace:            "Check it in the scheduler's configuration.",
 	notice.LaterJobsMiss:            "Make the plan again from those jobs.",
@@ -372,9 +259,4 @@ var settlements = map[notice.Code]string{
 	size.UnknownSpeed:               "State how fast each GPU model is.",
 }
 
-func settlementOf(n notice.Note) string {
-	if n.Remedy == "" {
-		return settlements[n.Code]
-	}
-	return cmp.Or(settlements[n.Code], text.Sentence(n.Remedy))
-}
+func settlementOf(risk answer.Risk) string { return settlements[risk.Note.Code] }

@@ -34,7 +34,7 @@ func (p *Plan) review() answer.Review {
 		r.Changes[len(r.Changes)-1].Losers = p.losersInWords()
 	}
 	if p.MakesChanges() {
-		r.Losses = p.losses()
+		r.Losses, r.Requeues = p.losses()
 	}
 
 	r.GrowsQuotas, r.SaferQuotas, r.MayWait, r.Savings = p.QuotasGrow, p.HeadroomQuotas.Clause(), p.TriesChangesFirst(), p.savingsInWords()
@@ -113,15 +113,14 @@ func (p *Plan) savingsInWords() []string {
 
 func (p *Plan) losersInWords() string { return text.Few(lists.Map(p.Losers, metrics.Loser.Label), 2) }
 
-// losses says what the changes cost beside the waits of the teams. It may be "".
-func (p *Plan) losses() string {
-	var sentences []string
+// losses says what the changes cost beside the waits of the teams. Either sentence may be "".
+func (p *Plan) losses() (ofGroups, ofRequeues string) {
 	if len(p.Losers) > 0 {
-		sentences = append(sentences, "On today's nodes, some groups of jobs still get slower: "+p.losersInWords()+".")
+		ofGroups = "On today's nodes, some groups of jobs still get slower: " + p.losersInWords() + "."
 	}
 	if q := p.Requeues; q != nil && q.After >= q.Before+1 && ranking.DifferByATenth(q.Before, q.After) {
 		const format = "With the change, jobs are sent back to the queue %s times on today's nodes, instead of %s."
-		sentences = append(sentences, fmt.Sprintf(format, text.Number(q.After, 0), text.Number(q.Before, 0)))
+		ofRequeues = fmt.Sprintf(format, text.Number(q.After, 0), text.Number(q.Before, 0))
 	}
-	return strings.Join(sentences, " ")
+	return ofGroups, ofRequeues
 }

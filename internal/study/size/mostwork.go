@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -44,16 +45,32 @@ func (p *Point) MostWork() *MostWork {
 	return nil
 }
 
+// hasMuchWork reports whether a group is so large that a reader must not take the target as met for all jobs.
+func (m Miss) hasMuchWork() bool { return m.Share > 0.25 && m.Name != "" }
+
+// LargeMisses returns the groups that have over a quarter of the work and miss a target, the largest first. p may be nil.
+func (p *Point) LargeMisses() []answer.Miss {
+	if p == nil {
+		return nil
+	}
+	return lists.Map(p.largeMisses, Miss.inAnswer)
+}
+
+func (m Miss) inAnswer() answer.Miss {
+	if m.Kind == metrics.ByQueue { // a queue has a Miss only if the queues are the teams
+		m.Kind = metrics.ByTenant
+	}
+	return answer.Miss{Jobs: text.OneLine(m.label()), Share: m.Share, Metric: m.Metric, Seconds: tableprint.Finite(m.seconds)}
+}
+
 // Sentences follows the figures of a size. It is nil for nil.
 func (m *MostWork) Sentences() []answer.Sentence {
 	if m == nil {
 		return nil
 	}
-	wait := "some of them never start"
-	if m.Seconds != nil {
-		wait = fmt.Sprintf("their simulated %s is %s", metrics.Title(m.Metric), tableprint.Rounded(*m.Seconds))
-	}
-	return answer.Reservation.Of(fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(m.label()), 100*m.Share, wait))
+	own := m.inAnswer()
+	own.Seconds = m.Seconds // a stored result has only those
+	return answer.Reservation.Of(own.InHeadline())
 }
 
 // Target returns the value of --target that holds the group to the target which it misses.
@@ -61,10 +78,10 @@ func (m *MostWork) Target() string {
 	return fmt.Sprintf("%s.%s.%s<=%s", m.Kind, m.Name, m.Metric, file.Duration(m.TargetSeconds*1e9))
 }
 
-// mostWork is that of the size which the result proposes.
-func (f *PolicyResult) mostWork() *MostWork {
-	return cmp.Or(f.chosenHardware(), f.sufficient).MostWork()
-}
+// headlinePoint returns the size which the result proposes, or nil.
+func (f *PolicyResult) headlinePoint() *Point { return cmp.Or(f.chosenHardware(), f.sufficient) }
+
+func (f *PolicyResult) mostWork() *MostWork { return f.headlinePoint().MostWork() }
 
 // MostWork is that of the size in the headline of an answer of Find, or nil.
 func (a *Answer) MostWork() *MostWork {

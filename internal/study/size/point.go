@@ -47,6 +47,7 @@ type Point struct {
 	origin   *search
 	position int
 
+	largeMisses    []Miss
 	onTargets      decide.Verdict // as in decide.Evidence
 	each           []bool         // whether enough seeds meet each target
 	metAsSimulated bool           // enough seeds meet them before any correction
@@ -64,7 +65,10 @@ func (p *Point) sum(need int) {
 	for t := range p.Seeds[0].each {
 		p.each = append(p.each, p.count(func(s *Seed) bool { return s.each[t] }) >= need)
 	}
-	p.Misses = p.misses(need)
+	misses := p.misses(need)
+	p.largeMisses = lists.Filter(misses, Miss.hasMuchWork)
+	// A queue counts only where a headline would name it, so that the size which serves all groups keeps its meaning.
+	p.Misses = lists.Filter(misses, func(m Miss) bool { return m.Kind != metrics.ByQueue || m.isMostWork() })
 	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
 	p.WindowSplit = p.medianSplit(func(s *Seed) Split { return s.WindowSplit })
 	p.ResizedModel = p.Seeds[0].models.ResizedModel

@@ -36,7 +36,7 @@ func (f *PolicyResult) shortToday(q *Question, role answer.Role) []answer.Senten
 	switch {
 	case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
 	case t.point.Overloaded:
-		objection = "But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
+		objection = "More work arrives than " + cmp.Or(t.point.OverloadedPart(), "the nodes") + " can do, however."
 	case t.Met && !*t.RecordedMet:
 		objection = "The simulation meets the target, so the sizes that it finds are too small."
 	case !t.Met && *t.RecordedMet:

@@ -75,7 +75,7 @@ func (r judging) networkException(d *Dimension, line []*Setup) string {
 	worst := slices.MaxFunc(exceptions, byOutcome)
 	enough, _ := d.divideNetworks(r.line(worst, d))
 	differing := lists.Filter(r.Dimensions, func(other *Dimension) bool { return !worst.Agrees(slowest, other) })
-	return fmt.Sprintf("But with %s, you need %s.", describeInSentence(worst, differing), d.Phrase(enough[len(enough)-1]))
+	return fmt.Sprintf("With %s, however, you need %s.", describeInSentence(worst, differing), d.Phrase(enough[len(enough)-1]))
 }
 
 // lineOfRival returns the setups of the rival policy along a dimension, or nil without another policy. Among steps, the
