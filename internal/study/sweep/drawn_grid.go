@@ -28,19 +28,19 @@ func (r *Review) GridValue(m *Measure, s *Setup) float64 {
 // IsFlagged reports whether a caveat knows a setup only by the mark of its cell.
 func (r *Review) IsFlagged(s *Setup) bool { return slices.Contains(r.flagged, s) }
 
-// WithAdvisedPacking returns the Shown setups and, with all their settings, the packed rows that the headline advises. A chart
+// WithAdvisedPacking returns the Shown setups and, with all their settings, the packed rows that the headline advises. A grid
 // under that headline would otherwise lack its answer.
-func (r *Review) WithAdvisedPacking() []*Setup {
-	if !r.ChoiceLeads() {
-		return r.Shown()
-	}
+func (r *Review) WithAdvisedPacking() []*Setup { return slices.Concat(r.Shown(), r.advisedPacking()) }
 
+func (r *Review) advisedPacking() []*Setup {
+	if !r.ChoiceLeads() {
+		return nil
+	}
 	choice := r.choices[0]
 	advised := lists.Filter(choice.advised, r.isPacked)
-	isOfAdvisedValue := func(s *Setup) bool {
+	return lists.Filter(r.Packed, func(s *Setup) bool {
 		return slices.ContainsFunc(advised, func(other *Setup) bool { return s.Agrees(other, choice.axes...) })
-	}
-	return slices.Concat(r.Shown(), lists.Filter(r.Packed, isOfAdvisedValue))
+	})
 }
 
 // Starred returns those of some setups that a heat map of a measure marks as the answer of the headline, and what that mark means.
@@ -60,8 +60,6 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 			return offered, "quoted in the headline"
 		}
 		return offered, "recommended"
-	case r.advisedSetup() != nil: // and not the rows that are about as good
-		return []*Setup{r.advisedSetup()}, first.meaning
 	case isRanked, r.ChoiceLeads():
 		return first.setups, first.meaning
 	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure

@@ -148,7 +148,7 @@ func TestOnlyASweepOfPreemptionDrawsTheWaitOfTheHighestTier(t *testing.T) {
 	}
 }
 
-func TestOfTwoLevelPoliciesAHeatMapMarksTheOneToUse(t *testing.T) {
+func TestOfTwoLevelPoliciesEveryGridMarksTheOneToUse(t *testing.T) {
 	axes := []Axis{axisOn("policy", "gang", "gang-topology", "per-pod"), axisOn(uplinks, "2", "4")}
 	r := reviewOf(madeUpSweep(axes, func(values map[string]string) float64 {
 		return map[string]float64{"gang": 1.01, "gang-topology": 1, "per-pod": 5}[values["policy"]]
@@ -157,6 +157,9 @@ func TestOfTwoLevelPoliciesAHeatMapMarksTheOneToUse(t *testing.T) {
 	starred, _ := r.Starred(r.GridMeasure(), r.Setups)
 	if len(r.choices[0].advised) != 2 || !slices.Equal(starred, r.Pair()[:1]) || starred[0].Label() != "gang" {
 		t.Errorf("%d of the %d level cells are marked, want that of the headline", len(starred), len(r.choices[0].advised))
+	}
+	if marked := r.marks()[0].setups; !slices.Equal(marked, starred) {
+		t.Errorf("the grids of the terminal and the page mark %d cells, want the cell of the heat map", len(marked))
 	}
 }
 

@@ -160,7 +160,7 @@ func (r *Review) gridAs(layout Layout) *answer.Grid {
 
 func (r *Review) gridWith(layout Layout, marks marks) *answer.Grid {
 	figure := r.GridMeasure()
-	setups := r.setupsIn(layout)
+	setups := layout.among(r.WithAdvisedPacking())
 	places := r.Place(setups, layout)
 
 	grid := &answer.Grid{Figure: r.GridTitle(figure), Columns: places.Columns}

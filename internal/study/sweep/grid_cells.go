@@ -94,7 +94,7 @@ func (all marks) of(s *Setup) (signs string) {
 }
 
 // marks points out the cells of the answer. The star goes to those of the headline.
-func (r *Review) marks() marks { return r.marksAmong(r.Setups) }
+func (r *Review) marks() marks { return r.marksAmong(slices.Concat(r.Setups, r.advisedPacking())) }
 
 // marksAmong takes the setups that have cells, which may include packed rows.
 func (r *Review) marksAmong(setups []*Setup) marks {
@@ -119,6 +119,9 @@ func (r *Review) choiceMark(among []*Setup) mark {
 
 	first := r.choices[0]
 	m := mark{meaning: "recommended", setups: first.advised}
+	if advised := r.advisedSetup(); advised != nil { // and not the cells that are about as good
+		m.setups = []*Setup{advised}
+	}
 	hasConditions := slices.ContainsFunc(r.Except(first.axes...), func(d *Dimension) bool { return d.Role != ChoiceRole && len(d.Values) > 1 })
 	switch {
 	case first.headline.IsOpen():

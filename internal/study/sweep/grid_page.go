@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // This file gives a page every setup in every figure, so that its script only arranges and prints them.
@@ -86,8 +87,9 @@ func (r *Review) PageGrid(further []*metrics.Metric) *PageGrid { return paging{r
 
 func (r paging) pageGrid(further []*metrics.Metric) *PageGrid {
 	g := &PageGrid{View: r.pageView()}
-	shown, short, marks := r.Shown(), r.shortRows(), r.marks()
-	r.Review = r.withOtherSchedulers()
+	shown, short, marks := r.WithAdvisedPacking(), r.shortRows(), r.marks()
+	r.Review = new(*r.withOtherSchedulers())
+	r.Setups = slices.Concat(r.Setups, r.advisedPacking())
 
 	// 1. Any setup may join the short table, so its columns must suit them all.
 	inTable := lists.Distinct(slices.Concat(short, r.Setups))
@@ -112,8 +114,8 @@ func (r paging) pageGrid(further []*metrics.Metric) *PageGrid {
 	}
 	for _, d := range r.Dimensions {
 		axis := PageAxis{Name: d.Name, Title: r.AxisTitle(d)}
-		for position, same := range Groups(r.Setups, d) {
-			axis.Labels = append(axis.Labels, r.valueLabel(d, same[0]))
+		for position, same := range r.groupsWithPacked(r.Setups, []*Dimension{d}) {
+			axis.Labels = append(axis.Labels, r.placeLabel(d, same[0]))
 			for _, s := range same {
 				cells[s].At = append(cells[s].At, position)
 			}
@@ -193,7 +195,11 @@ func (r paging) keyOf(s *Setup) string {
 	if len(r.Dimensions) == 0 {
 		return s.Name
 	}
-	return strings.Join(lists.Map(r.Dimensions, func(d *Dimension) string { return d.value(s) }), "/")
+	values := lists.Map(r.Dimensions, func(d *Dimension) string { return d.value(s) })
+	if r.isPacked(s) {
+		values = append(values, levers.Packing)
+	}
+	return strings.Join(values, "/")
 }
 
 // briefMeasures returns those that the brief can have, and the cost. That of its grid is the first.
@@ -316,6 +322,9 @@ func basisOf(s *Setup) string {
 // sourceOf returns the point from whose folders run repeats a setup, and the flags that it needs for that.
 func (r paging) sourceOf(s *Setup) (source *Setup, flags []string) {
 	const alone = "--steps=false"
+	if r.isPacked(s) { // it has the cells of its plain row
+		return s, []string{alone, "--changes", levers.Packing}
+	}
 	if at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return p.hasRunsOf(s) }); at >= 0 {
 		return r.grid.points[at], []string{alone}
 	}
