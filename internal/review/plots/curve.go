@@ -88,9 +88,11 @@ func levelOf(d *drawing, target *float64) []level {
 // scaleWith returns the axis that all panels share, and the lines at some levels.
 func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) (figure.Axis, []figure.Guide) {
 	values := lists.Map(levels, func(l level) float64 { return l.value })
+	var lows []float64
 	for _, setup := range slices.Concat(s.shown, s.packedOf(s.shown)) {
 		if isNumber(s.GridValue(m, setup)) {
 			values = append(values, m.Mean(setup), rangeOf(m.Values(setup)).High)
+			lows = append(lows, rangeOf(m.Values(setup)).Low)
 		}
 	}
 
@@ -98,6 +100,13 @@ func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) (figure.Axis, 
 	a.Label = m.Title
 	if a.Scale == figure.Seconds && hidesTarget(levels, a.Max) {
 		a.Scale, a.Max = figure.LogSeconds, 0
+	}
+
+	// A logarithmic axis without bounds would fit the values of each panel.
+	positive := lists.Filter(slices.Concat(values, lows), func(v float64) bool { return isNumber(v) && v > 0 })
+	if isLog := a.Scale == figure.Log || a.Scale == figure.LogSeconds; isLog && len(s.further) > 0 && positive != nil {
+		const room = 1.15 // keeps the lines off the edges
+		a.Min, a.Max = slices.Min(positive)/room, slices.Max(positive)*room
 	}
 	return a, guidesAt(levels, m.IsTime, m.Format)
 }

@@ -116,6 +116,20 @@ func TestWideRangeIsLogarithmic(t *testing.T) {
 	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.Log && p.Y.Scale == figure.LogSeconds), "timeout; p95 wait true")
 }
 
+func TestLogarithmicPanelsShareTheirBounds(t *testing.T) {
+	wait := func(at []int) float64 { return math.Pow(60, float64(at[0])) * float64(1+at[1]) }
+	in := sweepOf("wait.p95_seconds", wait, numbers("timeout", "s", 30, 300, 3600), numbers("demand", "", 1, 2), words("policy", "gang", "per-pod"))
+	panels := drawn(t, "sweep-curve", in, Options{X: "timeout"}).Panels
+	if len(panels) != 2 {
+		t.Fatalf("got %d panels, want 2", len(panels))
+	}
+	for _, p := range panels {
+		if p.Y.Scale != figure.LogSeconds || p.Y.Min <= 0 || p.Y.Min > 1 || p.Y.Max < 7200 {
+			t.Errorf("the axis of %q is %+v, want a logarithmic one from 1s to 2h", p.Title, p.Y)
+		}
+	}
+}
+
 func TestSweepHeat(t *testing.T) {
 	in := sweepOf("wait.p95_seconds", func(at []int) float64 {
 		if at[0] == 1 && at[1] == 0 && at[2] == 1 {
