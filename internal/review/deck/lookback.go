@@ -325,7 +325,11 @@ func (r Result) teams() *Slide {
 	shown := names[:min(len(names), mostTeams, mostMonthBars/len(months))]
 
 	billed, bars := r.withRestOfBill(months, shown)
-	c := plots.NewChart("The teams, by month", "", teamPanels(billed, bars, r.LookBack.Currency)...)
+	title := "The teams, by month"
+	if len(months) == 1 {
+		title = "The teams, over the whole period"
+	}
+	c := plots.NewChart(title, "", teamPanels(billed, bars, r.LookBack.Currency)...)
 	if len(c.Panels) == 0 {
 		return nil
 	}
