@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -41,15 +42,18 @@ type Steps struct {
 	Steps []Step
 }
 
-// Steps returns nil unless the answer has a purchase or several changes, because the headline says all else. The headline of a new
-// cluster has its whole purchase.
-func (a *Answer) Steps() *Steps {
+// Steps returns what an answer asks for, and then the sizes that further results of its review need for more demand. It is nil unless
+// there is a purchase, several changes or such a size, because the headline says all else. The headline of a new cluster has its whole purchase.
+func (a *Answer) Steps(furtherNeeds ...Step) *Steps {
 	ruling, review := a.Result().Ruling, a.Review()
+	review.Needs = lists.Distinct(slices.Concat(review.Needs, furtherNeeds))
 	changes, buys := a.Changes(), a.purchases(Now) != nil
 	if ruling.onlyShowsSizes() && a.Brief.Ruling.BuyAfter == "" {
 		buys = false
 	}
-	if ruling.Kind == CannotTell || a.Brief.Schedule.IsDecision() || review.IsNewCluster || !buys && len(changes) < 2 {
+	isSettled := a.Brief.Ruling.BuyAfter == "" && (ruling.Kind == Keep || len(changes) > 0) // only then can further sizes follow
+	hasSteps := buys || len(changes) > 1 || isSettled && len(furtherNeeds) > 0
+	if ruling.Kind == CannotTell || a.Brief.Schedule.IsDecision() || review.IsNewCluster || !hasSteps {
 		return nil
 	}
 
@@ -70,6 +74,8 @@ func (a *Answer) Steps() *Steps {
 	case buyAfter == AfterChanges:
 		s.Title = "change the settings now, and measure again before you buy"
 		s.Steps = slices.Concat(changes, []Step{newLog}, a.purchases(IfWaitsStay))
+	case !buys && len(changes) == 0:
+		s.Title = "change nothing now, and watch the demand"
 	case ruling.onlyShowsSizes():
 		s.Title = stepsTitle(ruling, len(changes), false, false)
 		s.Steps = slices.Concat(changes, []Step{newLog})
@@ -95,6 +101,8 @@ func stepsTitle(ruling Ruling, changes int, buys, rents bool) string {
 	switch {
 	case rents:
 		return "own some nodes, rent the rest, and measure again in four weeks"
+	case !buys && changes == 1:
+		return "change the scheduler now, and measure again in four weeks"
 	case !buys || ruling.NodesToBuy == nil:
 		return fmt.Sprintf("make %s to the scheduler now, and measure again in four weeks", text.Count(changes, "change"))
 	}

@@ -13,27 +13,24 @@ import (
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
-// steps says what to do when. It is nil unless the answer has dates, a purchase or several changes.
+// steps says what to do when. It is nil unless the answer has dates, a purchase or several changes, or a further result needs more nodes for more demand.
 func (all Review) steps() *Slide {
 	lead := all[0]
 	if lead.schedule() != nil && lead.ruling().Kind != answer.CannotTell {
 		return lead.scheduleSteps()
 	}
-	own := lead.Answer.Steps()
+	var needs []answer.Step
+	for _, r := range all.alike() {
+		needs = append(needs, r.Answer.Review().Needs...)
+	}
+	own := lead.Answer.Steps(needs...)
 	if own == nil {
 		return nil
 	}
 
-	steps := own.Steps
-	if buyAfter := lead.buyAfter(); buyAfter != answer.AfterRemedy && buyAfter != answer.AfterTarget {
-		for _, r := range all.alike() {
-			steps = lists.Distinct(append(steps, r.Answer.Review().Needs...))
-		}
-	}
-
 	t := &figure.Table{Header: []string{"when", "what to do"}, Words: 3, IsAiry: true}
-	t.Rows = lists.Map(steps, func(step answer.Step) []string { return []string{step.When, step.What} })
-	addColumn(t, "who loses", lists.Map(steps, func(step answer.Step) string { return step.Losers }))
+	t.Rows = lists.Map(own.Steps, func(step answer.Step) []string { return []string{step.When, step.What} })
+	addColumn(t, "who loses", lists.Map(own.Steps, func(step answer.Step) string { return step.Losers }))
 	return &Slide{Kind: StepsSlide, Title: own.Title, Words: own.Words, Table: t, Foot: lead.subject()}
 }
 
