@@ -20,6 +20,8 @@ type Holds struct {
 	IsAside bool
 	// LacksGrowth says that the tests are for today's demand, while the headline has a schedule.
 	LacksGrowth bool
+	// LacksCorrection says that the tests of a what-if have its simulated wait, while the headline corrects that wait by the log.
+	LacksCorrection bool
 }
 
 // mostInHeadline is the number of tests that a headline names.
@@ -32,7 +34,8 @@ func (a *Answer) Holds() Holds {
 		return Holds{}
 	}
 	isAside := b.HoldsAreAside || b.EffectLeads && b.Holds.Decision != metrics.EffectMeasured
-	return Holds{Holds: *b.Holds, IsAside: isAside, LacksGrowth: b.Schedule.IsDecision()}
+	lacksCorrection := b.Holds.Decision == metrics.EffectMeasured && b.Holds.Metric == p95Metric && b.Effect != nil && b.Effect.After.IsEstimate
+	return Holds{Holds: *b.Holds, IsAside: isAside, LacksGrowth: b.Schedule.IsDecision(), LacksCorrection: lacksCorrection}
 }
 
 // Decides reports whether the headline has the command's own decision or effect, so that it is worth testing.

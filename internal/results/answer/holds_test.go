@@ -117,3 +117,21 @@ func TestTheTableCallsOnlyAWaitBeyondTheTargetMissed(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTableSaysWhichTestsRestOnOneReplay(t *testing.T) {
+	h := testedAnswer(metrics.NodesBought, nil, Held{Code: "a", Seconds: new(60.0), Replays: 1}, Held{Code: "b", Seconds: new(60.0), Replays: 5}).Holds()
+	if got := h.Legend(); len(got) != 1 || !strings.Contains(got[0], `"with a" rests on one replay`) {
+		t.Errorf("the legend is %q, want a sentence on the first test alone", got)
+	}
+}
+
+func TestTheTestsBesideAScheduleNameTheirCluster(t *testing.T) {
+	h := testedAnswer(metrics.NodesBought, nil, Held{Code: "a"}).Holds()
+	if got := h.Legend(); got != nil {
+		t.Errorf("without a schedule, the legend is %q, want none", got)
+	}
+	h.LacksGrowth = true
+	if got := h.Legend(); len(got) != 1 || !strings.Contains(got[0], "20 nodes") {
+		t.Errorf("beside a schedule, the legend is %q, want a sentence on the 20 nodes", got)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -28,7 +29,7 @@ func (h Holds) Grid() tableprint.Grid {
 	if len(h.Tests) == 0 {
 		return tableprint.Grid{}
 	}
-	replayed := Held{Clause: "as replayed", Outcome: metrics.StillHolds, Metric: h.Metric, Seconds: h.Seconds, OtherSeconds: h.OtherSeconds, Nodes: &h.Nodes}
+	replayed := Held{Clause: "as it stands", Outcome: metrics.StillHolds, Metric: h.Metric, Seconds: h.Seconds, OtherSeconds: h.OtherSeconds, Nodes: &h.Nodes}
 	rows := append([]Held{replayed}, h.Tests...)
 
 	g := tableprint.Grid{Words: 1, Rows: make([][]string, len(rows))}
@@ -77,6 +78,29 @@ func (h Holds) Grid() tableprint.Grid {
 		})
 	}
 	return g
+}
+
+// Legend returns the sentences that a reader needs to set the Grid against the headline.
+func (h Holds) Legend() (sentences []string) {
+	if h.LacksGrowth && h.Decision.IsOfSize() {
+		const format = "These tests are for the %s that today's demand needs without growth, and not for the sizes of the schedule."
+		sentences = append(sentences, fmt.Sprintf(format, text.Count(h.Nodes, "node")))
+	}
+	if h.IsCorrected {
+		sentences = append(sentences, "gangplan estimates a range for each wait, and the tests give the likeliest value within that range.")
+	}
+	if h.LacksCorrection {
+		sentences = append(sentences, "The tests give the simulated wait, while the answer has corrected that wait by your log.")
+	}
+
+	ranOnce := lists.Filter(h.Tests, func(t Held) bool { return t.Replays == 1 && t.Seconds != nil })
+	if len(ranOnce) > 1 && len(ranOnce) == len(h.Tests) {
+		return append(sentences, "Each test rests on one replay, so its figures can differ a little by chance.")
+	}
+	for _, t := range ranOnce {
+		sentences = append(sentences, fmt.Sprintf("The test %q rests on one replay, so its figures can differ a little by chance.", t.Clause))
+	}
+	return sentences
 }
 
 // verdictOfSize returns the cell that says whether a test meets the target. A test can fail although its figure meets the target, because

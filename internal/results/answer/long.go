@@ -30,7 +30,7 @@ func writeLong(out markup, a *Answer) {
 		told, tested = s.Told(), a.settledCodes()
 		if tests := s.Holds.Grid(); len(tests.Rows) > 0 {
 			out.table(Table{Grid: tests})
-			out.paragraphs(told.Paragraphs(s.Holds.remedies()))
+			out.paragraphs(told.Paragraphs(slices.Concat(s.Holds.Legend(), s.Holds.remedies())))
 		}
 		rest = whole
 		rest.Findings = notice.Findings(whole.unstated())

@@ -185,3 +185,15 @@ func TestTheRemedyForCheckpointsKeepsTheRulesOfTheUser(t *testing.T) {
 		}
 	}
 }
+
+func TestAWaitIsTheMeanOfItsReplays(t *testing.T) {
+	wait := func(seconds float64) metrics.Values { return metrics.Values{{Name: p95Wait, Number: seconds}} }
+	for want, run := range map[float64]*metrics.Run{
+		100: {Metrics: wait(100)},
+		80:  {Metrics: wait(100), Replays: []metrics.Replay{{Metrics: wait(100)}, {Metrics: wait(60)}}},
+	} {
+		if got := *Measured(p95Wait, run).Seconds; got != want {
+			t.Errorf("the wait of %d replays = %g, want %g", len(run.Replays), got, want)
+		}
+	}
+}

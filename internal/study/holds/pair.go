@@ -64,12 +64,20 @@ func SubjectOf(decision metrics.TestedDecision, figures []string, scenarios []*s
 
 // Measured returns the figures of a test from the runs of its sides, with the outcome that the decision holds.
 func Measured(metric string, runs ...*metrics.Run) *metrics.Held {
-	held := &metrics.Held{Outcome: metrics.StillHolds, Metric: metric, Seconds: metrics.RankedValues(runs[0]).Known(metric), Replays: max(1, len(runs[0].Replays))}
+	held := &metrics.Held{Outcome: metrics.StillHolds, Metric: metric, Seconds: figureOf(metric, runs[0]), Replays: max(1, len(runs[0].Replays))}
 	held.IsOverloaded = ranking.RunNotes([]*ranking.Candidate{{Runs: runs[:1]}}).Has(notice.Overloaded)
 	if len(runs) > 1 {
-		held.OtherSeconds = metrics.RankedValues(runs[1]).Known(metric)
+		held.OtherSeconds = figureOf(metric, runs[1])
 	}
 	return held
+}
+
+// figureOf returns a metric as a headline has it, which is the mean of the replays, or nil. A run stores that mean only for its delays.
+func figureOf(metric string, run *metrics.Run) *float64 {
+	if metric == p95Wait {
+		return ranking.SideOf("", &ranking.Candidate{Runs: []*metrics.Run{run}}).P95WaitSeconds
+	}
+	return metrics.RankedValues(run).Known(metric)
 }
 
 // rise returns the seconds by which a metric is higher on the decided side than on the other. It is 0 unless they clearly differ.
@@ -77,7 +85,7 @@ func rise(metric string, runs []*metrics.Run) float64 {
 	if len(runs) < 2 {
 		return 0
 	}
-	decided, other := metrics.RankedValues(runs[0]).Known(metric), metrics.RankedValues(runs[1]).Known(metric)
+	decided, other := figureOf(metric, runs[0]), figureOf(metric, runs[1])
 	if decided == nil || other == nil || !ranking.FarApart(*decided, *other) {
 		return 0
 	}
