@@ -29,8 +29,8 @@ async function checkFigures(page, {axes, cells}, view, valueOf) {
   }
 }
 
-// checkFoldedGrid takes the page of a small sweep of two axes and some seeds.
-export async function checkFoldedGrid(page, sweep) {
+// checkSmallGrid takes the page of a small sweep of two axes and some seeds.
+export async function checkSmallGrid(page, sweep) {
   const [a, b] = sweep.axes.filter(axis => axis.values.length > 1 && axis.name !== 'seed').map(axis => axis.name);
   await checkFigures(page, sweep, {figure: 'requeues', rows: a, columns: b}, cell => cell.means.mean_requeues);
   await checkFigures(page, sweep, {figure: 'window.unused_gpu_hours', rows: b, columns: a}, cell => cell.metrics['window.unused_gpu_hours']);
@@ -38,7 +38,9 @@ export async function checkFoldedGrid(page, sweep) {
   await page.locator('[data-cell]').last().click();
   assert.equal((await page.textContent('.selection pre')).match(/gangplan run/g).length, 3, 'each seed has its command');
   await page.reload();
-  await page.waitForSelector('.selection pre'); // the address unfolds the section
+  await page.waitForSelector('.selection pre');
+  await page.click('nav [href="#details"]');
+  assert.ok(await page.isVisible('.selection pre'), 'a link within the page drops the selection');
 }
 
 // checkKeyboard selects the cell in the last row and column of the first panel.
@@ -121,29 +123,18 @@ async function savedGrid(page) {
   return readFileSync(await download.path());
 }
 
-// checkBriefGrid expects the brief's grid alone, with some texts in its cells.
-async function checkBriefGrid(page, texts) {
-  assert.ok(!await page.isVisible('#sweep') && await page.isVisible('.brief-grid'));
-  const cells = await page.locator('.brief-grid table').first().locator('td').allTextContents();
-  assert.deepEqual(cells.sort(), texts.toSorted());
-  assert.match(await page.textContent('.brief-grid'), /<\/td><b>slow & late/);
-}
-
 // checkGrid takes the page of internal/review/htmlreport/testdata/grid.yaml.
 export async function checkGrid(page, sweep, browser) {
   const [policy, nodes, start] = sweep.axes.map(axis => axis.name);
-  const grid = await page.locator('.panels').boundingBox();
-  assert.ok(grid.y < 700, `the grid begins at ${grid.y}`); // under the decision, and still on the first screen
-  assert.equal(await page.locator('.opening .answer figure').count(), 0, 'a chart repeats the grid');
-  assert.ok(!await page.isVisible('.brief-grid'));
-  const opening = await page.locator('[data-cell]').allTextContents();
-  assert.equal(opening.length, sweep.cells.length);
+  assert.equal(await page.locator('[data-cell]').count(), sweep.cells.length);
   assert.match(await page.innerText('.panels'), /<\/script><b>gang/);
   assert.match(await page.innerText('.panels'), /<\/td><b>slow & late/);
 
   await checkFigures(page, sweep, {figure: 'idle GPU-h', columns: start, rows: nodes, panels: policy}, cell => cell.means.mean_idle_gpu_hours);
   const saved = await savedGrid(page);
-  assert.ok(saved.equals(await savedGrid(page)), 'one view gives two pictures');
+  await page.emulateMedia({colorScheme: 'dark'});
+  assert.ok(saved.equals(await savedGrid(page)), 'one view gives another picture on a dark page');
+  await page.emulateMedia({colorScheme: 'light'});
   await checkFigures(page, sweep, {figure: 'cost a month', columns: policy, rows: start, panels: nodes}, cell => cell.metrics['gpus.capacity'] * 2 * 720);
   assert.ok(!saved.equals(await savedGrid(page)), 'the saved grid ignores the chosen view');
   await page.locator('[data-cell]').nth(1).click(); // on one node
@@ -160,9 +151,9 @@ export async function checkGrid(page, sweep, browser) {
 
   await page.emulateMedia({media: 'print'}); // a print has the grid that the reader has chosen
   assert.ok(await page.locator('#sweep .panels').isVisible());
-  assert.ok(!await page.locator('.brief-grid').isVisible());
   const plain = await browser.newPage({offline: true, javaScriptEnabled: false});
   await plain.goto(page.url());
-  await checkBriefGrid(plain, opening);
+  assert.ok(!await plain.isVisible('#sweep'));
+  assert.match(await plain.textContent('[data-kind=evidence] figure'), /<b>slow/, 'without a script, no slide has the grid');
   await plain.close();
 }

@@ -4,7 +4,7 @@ import {execFileSync, execSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
-import {checkAdvisedGrid, checkFoldedGrid, checkGrid} from './chromium-grid.mjs';
+import {checkAdvisedGrid, checkSmallGrid, checkGrid} from './chromium-grid.mjs';
 import {shows} from './shows.mjs';
 
 const [executablePath, dir, pictures] = process.argv.slice(2);
@@ -29,16 +29,19 @@ function showsMetric(text, metrics, name) {
 // A page calls the policies by their names, and JSON by their labels.
 const labels = {'kube-scheduler': 'per-pod', 'Kueue': 'gang', 'Kueue with topology': 'gang-topology', 'Volcano': 'volcano', 'YuniKorn': 'yunikorn', 'Slurm': 'slurm'};
 
+const sectionOf = (page, title) => page.locator(`details:has(summary:text-is("${title}"))`);
+const wholeTable = page => page.locator(':is(header, details:has(.outcome)) table').first(); // that of a demo is not folded
+
 async function checkNumbers(page, {runs, tenants, answer}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
   // A page leaves out the remedies, which name flags.
   const headline = await page.locator('h1:not(.decision), .outcome').allTextContents();
   assert.equal(headline[0], answer.headline[0]);
   headline.forEach(sentence => assert.ok(answer.headline.includes(sentence), sentence));
-  const [headings, ...rows] = await rowsOf(page.locator('.opening table').first());
+  const [headings, ...rows] = await rowsOf(wholeTable(page));
   const rowOf = name => rows.find(([label]) => label.replace(/ \(.*\)| ?[^\w)]+$/g, '') === name);
   answer.rows.forEach(({name, means}) => shows(rowOf(name)[headings.indexOf('job delay')], means.mean_job_delay_seconds));
-  assert.equal(await page.locator('tr.advised').count(), answer.rows.filter(row => row.advised).length);
+  assert.equal(await wholeTable(page).locator('tr.marked').count(), answer.rows.filter(row => row.advised).length);
   // The columns of the details say in which order the page has the runs.
   const [[, ...names]] = await rowsOf(page.locator('table:has(caption:text-matches("^outcome"))'));
   const policies = names.map(name => labels[name] ?? name);
@@ -149,13 +152,14 @@ async function checkTimelineByTouch(url) {
   await phone.close();
 }
 
-// checkPrint prints a page as it opens, and finds the title of each chart and each panel of its timeline as often as the page has it.
+// checkPrint prints a page as it opens, and finds the title of each slide, chart and panel of its timeline as often as the page has it.
 async function checkPrint(page, name) {
   const path = `${pictures ?? dir}/${name}.pdf`, squeezed = text => text.replace(/\s/g, '');
   await page.pdf({path, format: 'A4'});
   const printed = squeezed(execFileSync('pdftotext', ['-raw', path, '-'], {encoding: 'utf8'}));
   const titles = await page.locator('figure > svg:first-child > title, .panel h3').allTextContents();
   assert.ok(titles.length > 0, `${name} has no chart`);
+  titles.push(...await page.locator('h1, .slide h2').allTextContents());
   for (const title of titles) {
     const wanted = titles.filter(other => other === title).length, got = printed.split(squeezed(title)).length - 1;
     assert.ok(got >= wanted, `the print of ${name} has ${got} of ${wanted} charts "${title}"`);
@@ -168,19 +172,23 @@ const smallestText = page => page.evaluate(() => Math.min(...[...document.queryS
   return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
 })));
 
-// checkOpening requires the first slide on the first screen, with the headline's chart and then its table below, and then unfolds the rest.
-async function checkOpening(page, name) {
+// checkOrder requires the first slide on the first screen, and then the other slides, the grid, the timeline and the folded details.
+// It then unfolds those.
+async function checkOrder(page, name) {
   await page.setViewportSize({width: 1280, height: 900});
-  const chart = await page.locator('.opening svg').first().boundingBox();
-  const table = await page.locator('.opening table').first().boundingBox();
-  const first = await page.locator('.opening :is(.summary, svg)').first().boundingBox();
-  assert.ok(first.y < 450, `the first chart of ${name} begins at ${first.y}`);
-  assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
-  const titles = await page.locator('.opening svg:visible > title').allTextContents();
+  const header = await page.locator('header').boundingBox();
+  assert.ok(header.y + header.height < 900, `the first slide of ${name} ends at ${header.y + header.height}`);
+  const parts = await page.locator('main > :is(div, details)').evaluateAll(all => all.map(part => part.id || part.className || 'folded'));
+  assert.match(parts.join(' '), /^(slide )*(grid )?(hosts )?(waits )?(folded ?)+$/);
+  for (const link of await page.locator('nav a').all()) assert.equal(await page.locator(await link.getAttribute('href')).count(), 1);
+
+  const titles = await page.locator('svg > title').allTextContents();
   if (['eighth', 'policies'].includes(name)) assert.ok(titles.includes('Demand against capacity'), `${name} has ${titles}`);
-  for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
+  for (const text of await page.locator('header, .slide').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
-  for (const summary of await page.locator('summary').all()) await summary.click();
+  await page.locator('summary').first().press('Enter');
+  assert.equal(await page.locator('section:visible').count(), 1);
+  await page.locator('details').evaluateAll(all => all.forEach(details => details.open = true));
 }
 
 // checkTabOrder requires that Tab leads from the first control of a page to each of the others in turn, so none traps the focus.
@@ -208,22 +216,23 @@ const clashesIn = page => page.evaluate(() => [...document.querySelectorAll('svg
   return texts.filter(a => isCut(a) || texts.some(b => overlap(a, b))).map(a => a.words);
 }));
 
-// checkDownload saves the first chart, and opens the file by itself.
+// checkDownload saves the first two slides, and opens each file by itself.
 async function checkDownload(page, name) {
   assert.equal(await page.locator('figure > a[download]').count(), await page.locator('figure').count());
-  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('figure > a').first().click()]);
-  const path = `${dir}/${name}-${download.suggestedFilename()}`;
-  await download.saveAs(path);
+  for (const slide of [page.locator('header'), page.locator('.slide').first()]) {
+    const [download] = await Promise.all([page.waitForEvent('download'), slide.locator('a[download]').click()]);
+    const path = `${dir}/${name}-${download.suggestedFilename()}`;
+    await download.saveAs(path);
 
-  const chart = await browser.newPage({offline: true});
-  await chart.goto(pathToFileURL(path).href);
-  const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
-  const [decision, gain, ...further] = await page.locator('h1:not(.decision), .outcome').allTextContents();
-  assert.ok(title.startsWith([decision, gain].join(' ').trim()), title); // a caveat may take the place of the further figures
-  for (const premise of further.filter(sentence => sentence.startsWith('This assumes that'))) assert.ok(title.includes(premise), title);
-  assert.doesNotMatch(text, /--\w/);
-  assert.deepEqual(await clashesIn(chart), []);
-  await chart.close();
+    const chart = await browser.newPage({offline: true});
+    await chart.goto(pathToFileURL(path).href);
+    const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
+    assert.ok(title.startsWith(await slide.locator('h1, h2').textContent()), title);
+    for (const figure of await slide.locator('.bars dd').allTextContents()) assert.ok(text.includes(figure), `the file lacks the bar of ${figure}`);
+    assert.doesNotMatch(text, /--\w/);
+    assert.deepEqual(await clashesIn(chart), []);
+    await chart.close();
+  }
 }
 
 // saveTimeline presses the button, and returns the size of the file and its share of held GPUs.
@@ -242,14 +251,13 @@ async function saveTimeline(page, path) {
   return {...await canvas.evaluate(({width, height}) => ({width, height})), held: await heldShare(canvas)};
 }
 
-// checkComparedTimeline requires unfolded panels in the order of the first table, and saves them.
+// checkComparedTimeline requires the panels in the order of the whole table, and saves them.
 async function checkComparedTimeline(page, name) {
-  assert.equal(await page.locator('details #timeline').count(), 0);
-  assert.match(await page.textContent('#look-for'), /red.*(kube-scheduler|per-pod)/);
+  assert.match(await page.textContent('#look-for'), /red.*kube-scheduler/);
   const unmarked = label => label.match(/^[\w+ -]*/)[0].trim(); // a panel spells out the marks of its row
   const headings = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
   const panels = headings.map(unmarked);
-  const rows = (await rowsOf(page.locator('.opening table').first())).map(row => unmarked(row[0]));
+  const rows = (await rowsOf(wholeTable(page))).map(row => unmarked(row[0]));
   assert.deepEqual(panels, [...new Set(rows)].filter(row => panels.includes(row)));
 
   const whole = await saveTimeline(page, `${pictures ?? dir}/${name}-timeline.png`);
@@ -298,6 +306,8 @@ async function checkLongestWait(page) {
   await page.locator('#waits button').first().click();
   assert.notEqual(await page.textContent('#period'), before, 'a click does not zoom to the job');
   assert.match(await page.locator('.panel h3').first().textContent(), new RegExp(`${job} waited .*, mainly because its queue lacks quota`));
+  await page.keyboard.press('Enter');
+  assert.equal(await page.inputValue('#search'), job, 'Enter selects another job, or none');
 
   await page.locator('#waits button').nth(1).press('Enter');
   assert.ok(await page.locator('canvas').first().evaluate(canvas => canvas === document.activeElement), 'Enter leaves the focus in the list');
@@ -323,8 +333,8 @@ async function checkWaitsOnPhone(page, name) {
   assert.deepEqual(faults, [], `${name} breaks the numbers of these jobs, or hides their reasons`);
 }
 
-// cutTables returns the beginning of each table above the details that hides a column.
-const cutTables = page => page.locator(':is(header, .plan) .scroll:visible').evaluateAll(all =>
+// cutTables returns the beginning of each table of the slides or of the answer that hides a column.
+const cutTables = page => page.locator(':is(header, .slide, #grid, #waits, details:has(.outcome)) .scroll:visible').evaluateAll(all =>
   all.filter(box => box.scrollWidth > box.clientWidth).map(box => box.innerText.slice(0, 60)));
 
 // checkOneOrder requires the same order of the policies in the timeline, in the list of waits and in the details.
@@ -340,16 +350,19 @@ const checks = {
   waits: checkLongestWait,
   whatif: async page => {
     for (const names of ['.panel h3', '#waits .policy']) assert.match(await page.locator(names).first().textContent(), /\(what-if\)/);
+    assert.doesNotMatch(await page.textContent('main'), /what-if \(what-if\)/);
   },
   eighth: async page => {
-    assert.equal((await page.innerText('body')).match(/(not modelled|lacks the following): <b>volumes/gi).length, 1);
+    const notes = await sectionOf(page, 'All figures and caveats').innerText() + await sectionOf(page, 'Assumptions').innerText();
+    assert.equal(notes.match(/(not modelled|lacks the following): <b>volumes/gi).length, 1);
     await checkNumbers(page, json('eighth'));
     await checkTimeline(page);
   },
   policies: page => checkNumbers(page, json('policies')),
   demo: checkComparedTimeline,
   sample: async (page, name) => {
-    assert.equal(await page.locator('.panel h3:has-text("gang with packing")').count(), 1, 'the recommended row has no panel');
+    assert.equal(await page.locator('.panel h3:has-text("Kueue with packing")').count(), 1, 'the recommended row has no panel');
+    for (const text of await page.locator('header, .slide, .panel, .outcome, .lines').allTextContents()) assert.doesNotMatch(text, /per-pod|gang-topology|gang with/);
     await checkOneOrder(page);
     await checkFocusBelowToolbar(page);
     await checkComparedTimeline(page, name);
@@ -367,8 +380,9 @@ const checks = {
   advised: page => checkAdvisedGrid(page, dir),
   review: async page => {
     assert.equal(await page.locator('h1').count(), 1);
-    assert.ok(await page.locator('.story').count() >= 6);
-    assert.match(await page.locator('.story:has(h2:has-text("folder advised"))').innerText(), /meet the target|buy/i);
+    assert.ok(await page.locator('.slide').count() >= 6);
+    assert.match(await page.innerText('[data-kind=further]'), /This chart is from advised/);
+    assert.equal(await page.locator('.slide th:text-matches("[*]$")').count(), 1, 'the slides recommend several rows, or none');
 
     // The first command makes the plan again. The others must run where it did, beside the page.
     const [, ...commands] = await page.locator('details pre').allTextContents();
@@ -380,19 +394,19 @@ const checks = {
     assert.equal(await page.locator('canvas, #save').count(), 0);
     assert.match(await page.textContent('main'), /need the runs to be repeated.*month\.csv/);
   },
-  sweep: page => checkFoldedGrid(page, json('sweep')),
+  sweep: page => checkSmallGrid(page, json('sweep')),
   grid: page => checkGrid(page, json('grid'), browser),
-  size: async page => assert.match(await page.textContent('.opening'), /meets the target is 9/),
+  size: async page => assert.match(await page.textContent('body'), /meets the target is 9/),
   proposal: async page => {
-    assert.match(await page.innerText('.opening'), /is yours[^]* needs 16 GPUs/);
-    assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
+    assert.match(await page.innerText('body'), /is yours[^]* needs 16 GPUs/);
+    assert.deepEqual((await rowsOf(sectionOf(page, 'What differs').locator('table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
     const {answer, today, cost} = json('plan'), figures = await page.locator('.bars dd').allTextContents();
     assert.equal((await page.locator('h1:not(.decision), .outcome').allTextContents()).join(' '), answer.headline.join(' '));
     shows(figures[0].replace(/ ([mhd])\w+/, '$1'), today.recorded_seconds);
     if (cost.of_30_days > 0) assert.ok((await page.innerText('.points')).includes(`${cost.of_30_days.toLocaleString('en-US')} USD`));
-    assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
+    await page.reload(); // which folds the details
     assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 8, 'more than eight sheets');
   },
   old: async page => assert.match(await page.textContent('main'), /stored without its scenario/),
@@ -407,10 +421,10 @@ try {
     page.on('pageerror', error => problems.push(error.message));
     page.on('request', request => request.url().split('#')[0] !== url && problems.push('request: ' + request.url()));
     await page.goto(url);
-    const ready = ['plan', 'review'].includes(name) ? 'h1' : '[data-ready]'; // a plan has no script
+    const ready = await page.locator('script').count() ? '[data-ready]' : 'h1'; // only a grid or a timeline needs a script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
     await checkPrint(page, name);
-    if (!['plan', 'size', 'grid', 'review', 'seven-of-eight'].includes(name)) await checkOpening(page, name);
+    if (name !== 'seven-of-eight') await checkOrder(page, name);
     for (const width of [390, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);

@@ -184,7 +184,7 @@ func TestTheDeckOfEachKindOfQuestionHasTheFiguresOfItsAnswer(t *testing.T) {
 				if s.Chart != nil && s.Chart.Topic == plots.OnTeams {
 					expectTeamsOf(t, a, s.Chart)
 				}
-				if s.Kind != deck.EvidenceSlide && !strings.Contains(page, ">"+s.Title+"</h") { // the page has that chart under the headline
+				if !strings.Contains(page, ">"+s.Title+"</") {
 					t.Errorf("the page lacks the slide %q", s.Title)
 				}
 			}

@@ -119,6 +119,9 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 		page = textOf(t, filepath.Join(out, "sweep.html"))
 	}
 	ofPage := headlineOfPage(page)
+	if ofPage == withSchedulerNames.Replace(screen) {
+		ofPage = screen
+	}
 	if remedy, isLeftOut := strings.CutPrefix(screen, ofPage); isLeftOut && strings.Contains(remedy, " --") { // a page names no flags
 		ofPage += remedy
 	}
@@ -148,6 +151,10 @@ func markedHeadline(printed string) string {
 	return strings.TrimSpace(strings.ReplaceAll("\n"+block, "\n> ", " "))
 }
 
+// withSchedulerNames words a sentence of a terminal as a page does.
+var withSchedulerNames = strings.NewReplacer("gang-topology", "Kueue with topology", "gang", "Kueue", "per-pod", "kube-scheduler")
+
+// headlineOfPage returns the headline that the details of a page quote.
 func headlineOfPage(page string) string {
 	sentences := regexp.MustCompile(`<(?:h1|p class="outcome")>([^<]*)<`).FindAllStringSubmatch(page, -1)
 	return html.UnescapeString(strings.Join(lists.Map(sentences, func(match []string) string { return match[1] }), " "))

@@ -180,7 +180,7 @@ func pageForCharts(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots
 		}
 	}
 
-	return (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric), isForDeck: kind.Name == plots.ReviewKind}).page(cmd, paths, true)
+	return (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric), keepsLabels: kind.Name == plots.AnswerKind}).page(cmd, paths, true)
 }
 
 // chartsOfPage takes them from the page of some results, so that both have the same finding.

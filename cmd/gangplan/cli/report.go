@@ -68,7 +68,7 @@ func hasOwnAnswer(path string) bool { return sweep.Is(path) || holdsOnlyAnswer(p
 
 // pageOf takes one result, or several folders of runs.
 func (f *replayFlags) pageOf(cmd *cobra.Command, paths []string, onlyOpening bool) (_ *htmlreport.Page, err error) {
-	o := htmlreport.Options{Paths: paths, Where: f.where, OnlyOpening: onlyOpening, NamesSchedulers: f.isForDeck}
+	o := htmlreport.Options{Paths: paths, Where: f.where, OnlyOpening: onlyOpening, KeepsLabels: f.keepsLabels}
 	if o.Replay, err = f.options(cmd); err != nil {
 		return nil, err
 	}

@@ -33,9 +33,7 @@ func answerPage(path string) (*htmlreport.Page, error) {
 	if whole, err := plan.Read(path); err != nil {
 		return nil, err
 	} else if whole != nil {
-		page := htmlreport.Plan(whole)
-		page.SetFolder(filepath.Dir(path))
-		return page, nil
+		return htmlreport.Plan(whole, filepath.Dir(path)), nil
 	}
 	if report, err := backtest.Read(path); err != nil {
 		return nil, err

@@ -55,9 +55,15 @@ const (
 	TrustSlide       Kind = "trust"
 	FurtherSlide     Kind = "further" // has the chart of a folder that does not lead
 	AssumptionsSlide Kind = "assumptions"
+	TestsSlide       Kind = "tests"
 	MatchSlide       Kind = "match"
 	TermsSlide       Kind = "terms"
 )
+
+// IsOfAppendix reports whether the slides of a kind follow the Story.
+func (k Kind) IsOfAppendix() bool {
+	return slices.Contains([]Kind{AssumptionsSlide, TestsSlide, MatchSlide, TermsSlide}, k)
+}
 
 // A Slide is one step of a review. A page shows it under a heading.
 type Slide struct {
@@ -89,15 +95,9 @@ func (s *Slide) Page() *figure.Chart {
 // Slides returns the whole deck.
 func (all Review) Slides() []*Slide {
 	story := all.Story()
-	slides := slices.Concat(story, all[0].assumptions())
-	if match := all.Match(); match != nil {
-		slides = append(slides, match)
-	}
-	return append(slides, all[0].terms(story)...)
+	checks := lists.Filter([]*Slide{all[0].tests(), all[0].match()}, func(s *Slide) bool { return s != nil })
+	return slices.Concat(story, all[0].assumptions(), checks, all[0].terms(story))
 }
-
-// Match returns the slide of the appendix that sets the simulation against the log, or nil.
-func (all Review) Match() *Slide { return all[0].match() }
 
 // Story returns the slides before the appendix. The first is the answer.
 func (all Review) Story() []*Slide {

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -32,7 +31,7 @@ const (
 // tests and at most one risk, the table has all tests, and the other risks stand under it. Otherwise the table has the risks. It is nil if
 // that table would only repeat its title.
 func (r Result) trust() *Slide {
-	holds := withSchedulerNames(r.Answer.Holds())
+	holds := r.Answer.Holds()
 	risks, _ := r.risks()
 	if len(holds.Tests) == 0 && len(risks) == 0 {
 		return nil
@@ -42,7 +41,7 @@ func (r Result) trust() *Slide {
 	}
 
 	s := &Slide{Kind: TrustSlide, Title: "No test overturns the answer.", Foot: r.subject()}
-	if len(risks) > 1 && risks[0].Rank != answer.TestRisk {
+	if displaceTests(risks) {
 		s.Title = answer.SentencesOf(risks[0].Short)[0]
 		s.Table = &figure.Table{Header: []string{"risk"}, Words: 2, IsAiry: true, Bold: []int{0}}
 		for _, risk := range risks {
@@ -58,15 +57,7 @@ func (r Result) trust() *Slide {
 		return s
 	}
 
-	g := holds.Grid()
-	g.Rows[0][0] = "as it stands"
-	if holds.LacksGrowth {
-		s.Words = "The tests are for the fewest nodes that today's demand needs, without growth."
-	}
-	s.Table, s.Terms = &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, IsAiry: true}, meaningOfMetric(holds.Metric)
-	if slices.ContainsFunc(holds.Tests, func(t answer.Held) bool { return t.Replays == 1 }) {
-		s.Terms = plots.JoinSentences(s.Terms, "Some tests rest on a single run, so their figures can differ slightly from the other slides.")
-	}
+	s.addTests(holds)
 	for i, risk := range risks {
 		switch at := testOf(risk); {
 		case at < 0:
@@ -78,18 +69,27 @@ func (r Result) trust() *Slide {
 	return s
 }
 
-// withSchedulerNames says Kueue where the stored tests have the label that the user typed.
-func withSchedulerNames(holds answer.Holds) answer.Holds {
-	holds.Names = slices.Clone(holds.Names)
-	for i, label := range holds.Policies[:min(len(holds.Policies), len(holds.Names))] {
-		switch holds.Names[i] {
-		case label:
-			holds.Names[i] = ranking.SchedulerOf(label)
-		case ranking.WithPacking(label):
-			holds.Names[i] = ranking.WithPacking(ranking.SchedulerOf(label))
-		}
+// displaceTests reports whether the slide on some risks lists those, and so has no room for the table of tests.
+func displaceTests(risks []answer.Risk) bool {
+	return len(risks) > 1 && risks[0].Rank != answer.TestRisk
+}
+
+// addTests gives a slide the table of all tests.
+func (s *Slide) addTests(holds answer.Holds) {
+	g := holds.Grid()
+	s.Table = &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, IsAiry: true}
+	s.Words, s.Terms = plots.JoinSentences(holds.Legend()...), meaningOfMetric(holds.Metric)
+}
+
+// tests has the table of tests in the appendix. It is nil if there is none, or if the slide on risks has it.
+func (r Result) tests() *Slide {
+	holds := r.Answer.Holds()
+	if risks, _ := r.risks(); len(holds.Tests) == 0 || !displaceTests(risks) {
+		return nil
 	}
-	return holds
+	s := &Slide{Kind: TestsSlide, Title: "Appendix: the tests of the answer", Foot: r.subject()}
+	s.addTests(holds)
+	return s
 }
 
 // risks divides those of the answer between their slide and the appendix, and keeps their order. The appendix has the lesser risks that
@@ -231,6 +231,7 @@ var settlements = map[notice.Code]string{
 	answer.StatedRates:              "Plan again each month, with the newest log.",
 	answer.BusierMonth:              "Check the waits each month, and plan again if they rise.",
 	answer.OfHeadline:               "Decide whether to plan for this too.",
+	notice.Chance:                   "Repeat the simulation several times, with other random draws.",
 	notice.NoTimeLimits:             "Export a log with the jobs' time limits.",
 	notice.GuessedPods:              "Look up how the teams divide their large jobs.",
 	notice.LostFromStart:            "Ask the teams whether their jobs write checkpoints.",

@@ -27,11 +27,13 @@ type gridData struct {
 	Shades   [][]int  `json:"shades"`   // of each cell in each figure
 	Commands []string `json:"commands"` // of each cell; "" if none repeats it
 	Remark   string   `json:"remark"`   // on the figures that can be chosen
+
+	MarksAdvice bool `json:"marksAdvice"` // false if the headline asks for something else first
 }
 
 // packGrid returns the packed gridData of a sweep, whose folder the reader knows by some name.
-func packGrid(s *sweep.Sweep, r *sweep.Review, folder string) (string, error) {
-	var data gridData
+func packGrid(s *sweep.Sweep, r *sweep.Review, a *answer.Answer, folder string) (string, error) {
+	data := gridData{MarksAdvice: a.Screen(answer.Page).Table.Grid().Recommended != nil}
 	names, err := study.ChooseMetrics(s.Shown)
 	if err != nil {
 		return "", err
@@ -100,13 +102,4 @@ func shadesOfWords(texts []string) []int {
 		}
 		return step * (len(words) - 1 - slices.Index(words, word))
 	})
-}
-
-// BriefGrid returns the grid of the screen as the template takes it.
-func (o *opening) BriefGrid() answer.Table {
-	t := newTable(o.Grid.Title(), len(o.Grid.RowAxes), slices.Concat(o.Grid.RowAxes, o.Grid.Columns)...)
-	for _, row := range o.Grid.Rows {
-		t.Rows = append(t.Rows, slices.Concat(row.Labels, lists.Map(row.Cells, answer.GridCell.String)))
-	}
-	return t
 }

@@ -16,7 +16,7 @@ class SweepGrid {
     panels.onkeydown = event => this.press(event);
     panels.addEventListener('focusin', event => this.makeTabStop(event.target));
     this.part('.save').onclick = () => saveGrid(this);
-    addEventListener('hashchange', () => this.openAddress());
+    addEventListener('hashchange', () => byId(location.hash.slice(1)) || this.openAddress()); // a link to a part of the page keeps the view
 
     root.hidden = false;
     this.openAddress();
@@ -69,9 +69,8 @@ class SweepGrid {
     this.view.cell = this.cells.find(cell => cell.key === asked.get('cell'))?.key ?? '';
     if (asked.get('steps') === 'all' || this.selected?.isOtherStep) this.view.steps = 'all';
 
-    const section = this.root.closest('details');
-    if (section && asked.has('figure')) section.open = true;
     this.draw();
+    if (asked.has('figure')) this.root.scrollIntoView();
   }
 
   keepAddress() {
@@ -260,7 +259,7 @@ class SweepGrid {
   }
 
   fillShortTable(cell) {
-    const {headings, shortRows} = this.data, table = this.part('.short');
+    const {headings, shortRows, marksAdvice} = this.data, table = this.part('.short');
     const isSelected = row => row.key === cell?.key;
     const rows = !cell || shortRows.some(isSelected) ? shortRows : [...shortRows, cell];
     table.replaceChildren();
@@ -271,7 +270,6 @@ class SweepGrid {
     headings.forEach(heading => add(head, 'th', heading).className = 'number');
 
     const body = add(table, 'tbody');
-    const marksAdvice = document.querySelector('.brief-grid .advised') !== null; // the headline may ask for something else first
     for (const row of rows) {
       const line = Object.assign(add(body, 'tr'), {ariaCurrent: isSelected(row)});
       row.labels.forEach(label => add(line, 'th', label).scope = 'row');

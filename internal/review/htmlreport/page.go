@@ -29,8 +29,6 @@ var (
 	pageHTML string
 	//go:embed page.css
 	pageCSS template.CSS
-	//go:embed plan.html
-	planHTML string
 	//go:embed page.js
 	pageJS template.JS
 	//go:embed timeline.js
@@ -43,45 +41,52 @@ var (
 	snapshotJS template.JS
 )
 
-// Page is a report, ready to be written.
+// Page is a report, ready to be written. Its exported fields are the parts of the template, in their order.
 type Page struct {
-	advised      *advisedRow // may be nil
 	Title, About string
 	Log          *metrics.Log // nil unless the jobs come from one
-	Notices      []string     // stand at the top
-	notes        notice.List
-	Opening      *opening // nil leaves the sections unfolded
-	Story        []storySection
-	Sections     []*section
-	Timeline     *section  // of a comparison, which follows its slides; any other is among the Sections
+
+	Stuck        []string  // gangs of the real cluster
+	First        *slide    // nil on the page of a demo
+	Demo         *screen   // takes the place of the slides, since a demo has its own story
+	Instructions []string  // commands that the answer asks for
+	Story        []*slide  // the other slides before the appendix
+	Grid         string    // packed gridData, on the page of a sweep
+	Timeline     *section  // nil if there is none to draw
 	Waits        *waitList // nil unless it is the page of some runs, and jobs wait
+	Sections     []*section
+
+	result deck.Result
+	others []deck.Result // of the further folders of a review
+	notes  notice.List
 
 	timeline *timeline
-	host     *section // of the timeline
+	advised  *advisedRow          // may be nil
+	rowNames map[string]string    // by the labels of the policies; see rowName
+	rows     []*ranking.Candidate // of the answer's table, whose order the details follow; may be nil
 
-	plan      *planView     // replaces the sections
-	others    []deck.Result // of the further folders of a review
-	isOfSweep bool
-	isOfDemo  bool                 // it has its own story, and so no slides
-	isDrawn   bool                 // the pictures of its slides
-	rowNames  map[string]string    // by the labels of the policies; see rowName
-	rows      []*ranking.Candidate // of the first table, whose order the details follow; may be nil
-	isWhatIf  bool                 // the details have runs of another cluster than today's
+	isOfPlan, isOfSweep, isOfDemo bool
+	isWhatIf                      bool // the details have runs of another cluster than today's
+	keepsLabels                   bool // as in Options
+	isFinished                    bool
 }
 
+// A section is a part of the details. Any of its fields may be empty.
 type section struct {
+	Title answer.Topic
 	Whose string // names the cell of a sweep that its charts show, also in print
 
-	Title     answer.Topic
+	Slide     *slide // of the appendix
+	Screen    *screen
 	Facts     *answer.Table // about the cluster and the jobs
 	Headline  string        // of the timeline
 	Sentences []string
-	Sweep     string // packed gridData, if the opening has no grid
-	Timeline  string // packed data
-	Figures   []picture
+	Command   string   // repeats the result
+	Parts     []string // commands that repeat its steps, and the other results of a review
+	Timeline  string   // packed data
+	Figures   []*picture
 	Tables    []answer.Table
 	Items     []string
-	Command   string
 }
 
 // name opens a page with what was simulated, after the name of its scenario or study if that has one.
@@ -114,69 +119,84 @@ func (s *section) say(sentences ...string) { s.Sentences = append(s.Sentences, s
 
 // IsOfPlanOrSweep reports whether the page shows a whole plan or a sweep. A page of runs does not, and nor does that of a
 // single step of a plan.
-func (p *Page) IsOfPlanOrSweep() bool { return p.plan != nil || p.isOfSweep }
+func (p *Page) IsOfPlanOrSweep() bool { return p.isOfPlan || p.isOfSweep }
 
-// FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.
+// FirstChart returns the chart of the headline so that it stands alone, or nil if the page has none.
 func (p *Page) FirstChart() *figure.Chart {
-	if p.Opening == nil {
-		return nil
-	}
-	first := p.result("").FirstChart()
+	first := p.result.FirstChart()
 	if first == nil {
 		return nil
 	}
-	return plots.Slide{Chart: first, Answer: p.Opening.answer, IsFirst: true}.Alone()
+	return plots.Slide{Chart: first, Answer: p.result.Answer, IsFirst: true}.Alone()
 }
 
-// Answer returns that which FirstChart shows. The page must have such a chart.
-func (p *Page) Answer() *answer.Answer { return p.Opening.answer }
+// Answer returns the answer that the slides and FirstChart show.
+func (p *Page) Answer() *answer.Answer { return p.result.Answer }
 
 // Slides returns the deck with which the page opens, and its appendix.
-func (p *Page) Slides() []*deck.Slide { return p.review().Slides() }
+func (p *Page) Slides() []*deck.Slide { return append(deck.Review{p.result}, p.others...).Slides() }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
-		"style":   p.style,
-		"plan":    func() *planView { return p.plan },
-		"story":   func() []storySection { return p.Story },
-		"script":  p.script,
-		"cells":   cells,
-		"advised": isAdvised,
-		"stacks":  stackedFigures,
-	}).Parse(pageHTML + planHTML)
+		"style":  p.style,
+		"script": p.script,
+		"cells":  cells,
+		"marked": isMarked,
+		"stacks": stackedFigures,
+	}).Parse(pageHTML)
 	if err != nil {
 		return err
 	}
-	if err := p.addStory(); err != nil {
-		return err
-	}
-	p.placeNotes()
-	if p.timeline != nil {
-		var rest bytes.Buffer
-		if err := t.Execute(&rest, p); err != nil {
+	if !p.isFinished {
+		if err := p.finish(t); err != nil {
 			return err
 		}
-		if err := p.timeline.embed(p.host, rest.Len()); err != nil {
-			return err
-		}
-		p.timeline = nil
 	}
 	return t.Execute(w, p)
 }
 
+// finish adds the parts that only a written page needs. The timeline comes last, and gets the room that the others leave.
+func (p *Page) finish(t *template.Template) error {
+	p.isFinished = true
+	printed := screenOf(p.result.Answer)
+	p.Stuck, p.Instructions = printed.Stuck, p.result.Answer.Brief.Instructions
+	p.placeNotes(printed)
+	if p.isOfDemo {
+		p.Demo = printed
+	} else {
+		p.section(answer.Finding).Screen = printed
+		if err := p.addSlides(); err != nil {
+			return err
+		}
+	}
+	if p.Timeline == nil {
+		return nil
+	}
+
+	var rest bytes.Buffer
+	if err := t.Execute(&rest, p); err != nil {
+		return err
+	}
+	p.timeline.qualifications = plots.Qualifications(p.result.Answer)
+	return p.timeline.embed(p.Timeline, rest.Len())
+}
+
 func (p *Page) style() template.CSS {
-	if p.isOfSweep {
+	if p.Grid != "" {
 		return pageCSS + gridCSS
 	}
 	return pageCSS
 }
 
 func (p *Page) script() template.JS {
-	if p.isOfSweep {
+	switch {
+	case p.Grid != "":
 		return timelineJS + snapshotJS + gridJS + pageJS
+	case p.Timeline != nil:
+		return timelineJS + snapshotJS + pageJS
 	}
-	return timelineJS + snapshotJS + pageJS
+	return ""
 }
 
 // newTable returns a table without rows, whose first columns hold words.
@@ -187,6 +207,7 @@ func newTable(title string, words int, header ...string) answer.Table {
 type cell struct {
 	Text, Share   string
 	Label, Indent bool
+	Heading       string // of a label between two others, which a phone would show as a bare number
 }
 
 // cells prepares a row. It blanks labels that repeat the row above, and splits off a share.
@@ -197,6 +218,9 @@ func cells(t answer.Table, row int) []cell {
 		*c = cell{Text: strings.TrimSpace(s), Label: i < t.Words, Indent: strings.HasPrefix(s, " ")}
 		if repeats = repeats && i < t.Words-1 && s == t.Rows[row-1][i]; repeats {
 			c.Text = ""
+		}
+		if 0 < i && i < min(t.Words-1, len(t.Header)) {
+			c.Heading = t.Header[i]
 		}
 		if words := strings.Fields(s); t.Shares && !c.Label && len(words) == 2 && strings.HasSuffix(s, "%") {
 			c.Text, c.Share = words[0], words[1]
@@ -233,7 +257,7 @@ func stackedFigures(t answer.Table) int {
 	return (figures + lines - 1) / lines
 }
 
-func isAdvised(t answer.Table, row int) bool { return slices.Contains(t.Recommended, row) }
+func isMarked(t answer.Table, row int) bool { return slices.Contains(t.Recommended, row) }
 
 // pack returns JSON, gzipped and in the base64 alphabet that an attribute holds without escapes.
 func pack(v any) (string, error) {

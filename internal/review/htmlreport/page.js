@@ -16,9 +16,8 @@ if (grid) new SweepGrid(grid, await unpack(grid.dataset.packed));
 
 const timeline = byId('timeline');
 if (timeline) {
-  const drawn = new Timeline(timeline, await unpack(timeline.dataset.packed));
+  new Timeline(timeline, await unpack(timeline.dataset.packed));
   const toolbar = timeline.querySelector('.toolbar');
   new ResizeObserver(() => timeline.style.setProperty('--toolbar', toolbar.offsetHeight + 'px')).observe(toolbar);
-  timeline.closest('details')?.addEventListener('toggle', () => drawn.draw());
 }
 document.body.dataset.ready = 'true';

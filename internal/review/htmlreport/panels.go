@@ -12,41 +12,25 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
-// This file makes the timeline of a comparison the picture of its first table.
+// This file makes the timeline of a comparison the picture of its table.
 
-// showTimeline moves a timeline of several policies out of the folded sections. rows are those of the first table. If the runs
-// could not be repeated, the section that says so stays folded.
-func (p *Page) showTimeline(rows []*ranking.Candidate) {
-	t := p.timeline
-	if !p.unfoldTimeline() {
+// compareTimelines gives the panels of several policies the names and the figures of some rows, and says what to look for.
+func (p *Page) compareTimelines(rows []*ranking.Candidate) {
+	if !p.hasSeveralPanels() {
 		return
 	}
+	t := p.timeline
 	t.follow(rows)
 	p.Timeline.Headline = t.whatToLookFor()
 	switch {
 	case len(rows[0].Runs) > 1:
-		p.Timeline.say(fmt.Sprintf("The panels and their figures are for seed %d. The table has the means of all seeds.", t.panels[0].run.Seed))
+		p.Timeline.say(fmt.Sprintf("The panels and their figures are for seed %d. The slides have the means of all seeds.", t.panels[0].run.Seed))
 	case slices.ContainsFunc(t.panels, func(own *panel) bool { return !own.run.RanOnce() }):
-		p.Timeline.say("The panels and their figures are for the first replay. The table has the means of all replays.")
+		p.Timeline.say("The panels and their figures are for the first replay. The slides have the means of all replays.")
 	}
 }
 
-// showTimelineOfStory gives the panels no figures, since the table of a story covers only a part of the runs.
-func (p *Page) showTimelineOfStory() {
-	if p.unfoldTimeline() {
-		p.Timeline.Headline = p.timeline.whatToLookFor()
-	}
-}
-
-// unfoldTimeline reports whether there are several panels to show.
-func (p *Page) unfoldTimeline() bool {
-	if t := p.timeline; t == nil || len(t.panels) < 2 || len(t.hosts.rows) == 0 {
-		return false
-	}
-	p.Timeline = p.host
-	p.Sections = slices.DeleteFunc(p.Sections, func(s *section) bool { return s == p.host })
-	return true
-}
+func (p *Page) hasSeveralPanels() bool { return p.Timeline != nil && len(p.timeline.panels) > 1 }
 
 // follow gives the panels the names and the order of some rows. A policy without a row comes last. Of the rows that are no
 // policy, such as the packed ones, only the advised one has a panel, because each takes a further simulation.

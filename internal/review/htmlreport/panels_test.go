@@ -1,6 +1,7 @@
 package htmlreport
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,18 +20,18 @@ func namesOf(t *timeline) []string {
 	return lists.Map(t.panels, func(own *panel) string { return own.name })
 }
 
-func TestOnlyAComparisonShowsItsTimelineUnfolded(t *testing.T) {
+func TestOnlyAComparisonSaysWhatToLookForInItsTimeline(t *testing.T) {
 	p := pageOf(t, must(scenario.Load("testdata/eighth.yaml")))
-	if p.Timeline == nil || slices.Contains(p.Sections, p.host) {
-		t.Error("the timeline of a comparison is folded")
+	if p.Timeline.Headline == "" {
+		t.Error("the timeline of a comparison has no headline")
 	}
 	if most := p.timeline.mostHeld(); most == nil || most.run.Policy != "per-pod" {
 		t.Errorf("the most held GPUs are in the panel %+v, want that of per-pod", most)
 	}
 
 	p = pageOf(t, synthetic("5", "gang"))
-	if p.Timeline != nil || !slices.Contains(p.Sections, p.host) {
-		t.Error("the timeline of one run is unfolded")
+	if got := p.Timeline.Headline; got != "" {
+		t.Errorf("the timeline of one run has the headline %q, want none", got)
 	}
 	if p.timeline.mostHeld() != nil {
 		t.Error("the seconds between two bindings count as visibly held GPUs")
@@ -64,8 +65,11 @@ func TestThePanelOfAStepHasTheNameOfItsRow(t *testing.T) {
 }
 
 func TestTheSavedPictureHasTheGuessesBehindItsHeadline(t *testing.T) {
-	p := &Page{timeline: &timeline{}}
-	p.open(&answer.Answer{Brief: &answer.Brief{Assumed: answer.Plain("7:1 uplinks")}})
+	p := pageOf(t, synthetic("5", "gang"))
+	p.Answer().Brief.Assumed = answer.Plain("7:1 uplinks")
+	if err := p.Write(io.Discard); err != nil {
+		t.Fatal(err)
+	}
 	if got := p.timeline.qualifications; !strings.Contains(got, "7:1 uplinks") {
 		t.Errorf("qualifications = %q, want the uplinks", got)
 	}

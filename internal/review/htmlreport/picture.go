@@ -19,21 +19,26 @@ type picture struct {
 	Name  string       // of the file
 }
 
-func pictureOf(s plots.Slide) (picture, error) { return pictureOfChart(s.Chart, s.Alone()) }
-
-// pictureOfChart draws a chart as it is shown, as a phone shows it, and as it is downloaded, which is alone.
-func pictureOfChart(shown *plots.Chart, alone *figure.Chart) (picture, error) {
-	var svgs []string
-	for _, c := range []*figure.Chart{&shown.Chart, plots.ForPhone(shown), alone} {
-		svg, err := svgOf(c)
-		if err != nil {
-			return picture{}, err
-		}
-		svgs = append(svgs, svg)
+// pictureOf draws a chart as it is shown, as a phone shows it, and as it is downloaded, which is alone.
+func pictureOf(shown *plots.Chart, alone *figure.Chart) (*picture, error) {
+	p, err := fileOf(alone, shown.Title)
+	if err != nil {
+		return nil, err
 	}
+	wide, wideErr := svgOf(&shown.Chart)
+	phone, phoneErr := svgOf(plots.ForPhone(shown))
+	if err := cmp.Or(wideErr, phoneErr); err != nil {
+		return nil, err
+	}
+	p.Wide, p.Phone = inline(wide), inline(phone)
+	return p, nil
+}
 
-	file := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svgs[2]))
-	return picture{Wide: inline(svgs[0]), Phone: inline(svgs[1]), File: template.URL(file), Name: fileName(shown.Title)}, nil
+// fileOf returns a picture that can only be downloaded.
+func fileOf(c *figure.Chart, title string) (*picture, error) {
+	svg, err := svgOf(c)
+	file := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg))
+	return &picture{File: template.URL(file), Name: fileName(title)}, err
 }
 
 func svgOf(c *figure.Chart) (string, error) {
@@ -64,7 +69,7 @@ func (s *section) draw(slide plots.Slide) error {
 		s.say(slide.Chart.Finding())
 		return nil
 	}
-	p, err := pictureOf(slide)
+	p, err := pictureOf(slide.Chart, slide.Alone())
 	s.Figures = append(s.Figures, p)
 	return err
 }

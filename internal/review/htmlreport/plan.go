@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -19,64 +17,53 @@ import (
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
-// planView is what plan.html shows beside the plan's own sentences.
-type planView struct {
-	*plan.Plan
-	Screen      *opening
-	ChangeTexts []string
-	Tables      []answer.Table // who loses, and the idle GPU-hours
-	Trust       []string
-	Notes       []string
+// Plan makes the page of a plan, whose files are in a folder as seen from the first call.
+func Plan(found *plan.Plan, folder string) *Page {
+	p := &Page{Title: "Capacity plan", About: found.Subject(), Log: found.Log, isOfPlan: true}
+	if found.HasPatches() {
+		p.addChanges(found)
+	}
 
-	Folder  string   // of the plan, as seen from the first call; "" for the page within that folder
-	Further []string // the commands that repeat the other folders of a review
-}
+	shown := found.Answer()
+	p.addAnswer(shown)
+	evidence := p.section(answer.Finding)
+	evidence.Items = slices.Concat(found.Reasons, limitsOf(found))
+	if found.AsIs.At(found.Nodes.Today) != nil {
+		evidence.Tables = append(evidence.Tables, idleTable(found))
+	}
 
-// Plan makes the page of a plan.
-func Plan(p *plan.Plan) *Page {
-	charts := []*plots.Chart{plots.Plan(p), plots.PlanTeams(p), plots.PlanDemand(p), plots.PlanWaiting(p)}
+	if !filepath.IsAbs(folder) { // cd would take a dash for an option, and would search CDPATH
+		folder = "./" + folder
+	}
+	again := p.section(reproduction)
+	again.Command, again.Items = found.Command, []string{"gangplan " + found.Version}
+	for _, step := range found.Steps {
+		again.Parts = append(again.Parts, "("+launch.ShellLine([]string{"cd", folder})+" && "+step.Command+")")
+	}
+
+	charts := []*plots.Chart{plots.Plan(found), plots.PlanTeams(found), plots.PlanDemand(found), plots.PlanWaiting(found)}
 	if charts[0] == nil { // the headline is then about the waiting or the load
 		slices.Reverse(charts)
 	}
-	screen := openingOf(p.Answer(), charts...)
-
-	told := screen.Told()
-	v := &planView{Plan: p, Screen: screen, Trust: trustOf(p, screen, told)}
-	screen.facts = deck.Facts{LookBack: p.LookBack, Targets: p.Targets}
-	v.Notes = append(told.Paragraphs(p.Reasons), told.Notes(screen.answer.ForItsPolicies().Notes()).Strings()...)
-
-	if p.HasPatches() {
-		for _, c := range p.Changes {
-			v.ChangeTexts = append(v.ChangeTexts, c.Text)
-		}
-	}
-	if p.HasPatches() && len(p.Losers) > 0 {
-		v.Tables = append(v.Tables, losersTable(p))
-	}
-	if p.AsIs.At(p.Nodes.Today) != nil {
-		v.Tables = append(v.Tables, idleTable(p))
-	}
-	return &Page{Title: "Capacity plan", About: p.Subject(), Log: p.Log, Opening: screen, plan: v}
+	p.setResult(shown, deck.Facts{LookBack: found.LookBack, Targets: found.Targets}, charts...)
+	return p
 }
 
-// StepCommands repeat the steps of the plan.
-func (v *planView) StepCommands() []string {
-	return lists.Map(v.Steps, func(step plan.Step) string {
-		if v.Folder == "" {
-			return step.Command
-		}
-		return "(" + launch.ShellLine([]string{"cd", v.Folder}) + " && " + step.Command + ")"
-	})
-}
-
-// SetFolder tells the page of a plan where its steps are, if the page is written elsewhere.
-func (p *Page) SetFolder(folder string) {
-	if p.plan == nil {
-		return
+// addChanges adds the section on the changes to the scheduler.
+func (p *Page) addChanges(found *plan.Plan) {
+	title := answer.Topic("What you may also change")
+	if found.MakesChanges() || found.ChangedToday() != nil {
+		title = "What to change"
 	}
-	p.plan.Folder = folder
-	if !filepath.IsAbs(folder) { // cd would take a dash for an option, and would search CDPATH
-		p.plan.Folder = "./" + folder
+	s := p.section(title)
+	for _, c := range found.Changes {
+		s.say(c.Text)
+	}
+	if where := found.WhereChangesAre(); where != "" {
+		s.say(where)
+	}
+	if len(found.Losers) > 0 {
+		s.Tables = append(s.Tables, losersTable(found))
 	}
 }
 
@@ -139,29 +126,15 @@ func unusedRows(points []*plan.Point) [][]string {
 	return rows
 }
 
-// trustOf lists the evidence for a plan and its limits. The appendix has the notes that do not fit.
-func trustOf(p *plan.Plan, screen *opening, told *answer.Told) (list []string) {
-	// The opening has the short form of a finding, so the long one follows where it says more.
-	major := notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle))
-	if screen.Has(answer.Inference) {
-		major = major.Without(notice.ChangeInPlace)
-	}
-	list = lists.Map(told.Notes(major), notice.Note.Fact)
-
+// limitsOf says what the sizes of a plan rest on, beside its notes.
+func limitsOf(p *plan.Plan) []string {
+	limits := p.Offers.Sources()
 	if p.Today.Recorded != nil {
-		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the first replay.",
+		limits = append(limits, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the first replay.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
-	minor := screen.answer.OwnFindings().OfWeight(notice.MayChange).Without(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
-	list = slices.Concat(list, told.Notes(minor).Sentences(), told.Paragraphs(p.Offers.Sources()))
 	if p.Kind != answer.CannotTell {
-		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
+		limits = append(limits, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}
-	const shownNotices = 3
-	notices := screen.Told().Notes(screen.answer.Notes().Notices())
-	list = append(list, told.Notes(notices[:min(len(notices), shownNotices)]).Strings()...)
-	if len(notices) > shownNotices {
-		list = append(list, fmt.Sprintf("The appendix has %d more such notices.", len(notices)-shownNotices))
-	}
-	return list
+	return limits
 }

@@ -4,6 +4,7 @@ const SNAPSHOT = {width: 1200, margin: 24, scale: 2, heightOfPanels: 432}; // th
 const TEXT_STYLES = {
   title: {font: '600 20px system-ui, sans-serif', fillStyle: '#1b1f24', height: 28},
   name: {font: '600 17px system-ui, sans-serif', fillStyle: '#1b1f24', height: 28},
+  cell: {font: '16px system-ui, sans-serif', fillStyle: '#1b1f24'},
   plain: {font: '14px system-ui, sans-serif', fillStyle: '#57606a', height: 22},
   small: {font: '12px system-ui, sans-serif', fillStyle: '#57606a', height: 18},
 };
@@ -54,32 +55,36 @@ class Sheet {
     this.x += 18;
   }
 
-  // table copies the words and the shades of a panel of a sweep. It sets the widths anew, since a phone wraps the headings.
-  table({rows}, {font, fillStyle}) {
-    const {pen} = this, height = 30, widths = [];
-    const placed = [...rows].map(({cells}) => {
+  // tables copies the words and the shades of the panels of a sweep, with as many side by side as fit. It sets the widths anew,
+  // since a phone wraps the headings.
+  tables(panels, {font, fillStyle}) {
+    const {pen} = this, height = 40, gap = 32, widths = [];
+    const placed = panels.map(({rows}) => [...rows].map(({cells}) => {
       let next = 0;
       return [...cells].map(cell => ({cell, from: next, to: next += cell.colSpan}));
-    });
+    }));
     pen.font = font;
-    for (const {cell, from, to} of placed.flat()) {
+    for (const {cell, from, to} of placed.flat(2)) {
       widths[from] = Math.max(widths[from] ?? 70, to === from + 1 ? pen.measureText(cell.textContent).width + 20 : 0);
     }
     const sum = (from, to) => widths.slice(from, to).reduce((total, width) => total + width, 0);
-    const scale = Math.min(1, SNAPSHOT.width / sum(0));
+    const abreast = Math.max(1, Math.min(panels.length, Math.floor((SNAPSHOT.width + gap) / (sum(0) + gap))));
+    const step = (SNAPSHOT.width + gap) / abreast, scale = (step - gap) / sum(0);
 
     pen.textAlign = 'center';
-    for (const cells of placed) {
-      for (const {cell, from, to} of cells.filter(({cell}) => !cell.matches('.repeated'))) {
-        const x = scale * sum(0, from), width = scale * sum(from, to), isShaded = cell.dataset.shade >= 0;
-        const {backgroundColor, color} = getComputedStyle(cell);
-        pen.fillStyle = isShaded ? backgroundColor : '#fff';
-        pen.fillRect(x, this.y, width - 2, height - 2);
-        pen.fillStyle = isShaded ? color : fillStyle;
-        pen.fillText(cell.textContent, x + width / 2, this.y + height - 11, width);
-      }
-      this.newLine(height);
-    }
+    placed.forEach((rows, at) => {
+      rows.forEach((cells, row) => {
+        for (const {cell, from, to} of cells.filter(({cell}) => !cell.matches('.repeated'))) {
+          const x = at % abreast * step + scale * sum(0, from), y = this.y + row * height, width = scale * sum(from, to);
+          const {backgroundColor, color} = getComputedStyle(cell), isShaded = cell.dataset.shade >= 0;
+          pen.fillStyle = isShaded ? backgroundColor : '#fff';
+          pen.fillRect(x, y, width - 2, height - 2);
+          pen.fillStyle = isShaded ? color : fillStyle;
+          pen.fillText(cell.textContent, x + width / 2, y + height - 15, width);
+        }
+      });
+      if ((at + 1) % abreast === 0 || at + 1 === placed.length) this.newLine(rows.length * height);
+    });
     pen.textAlign = 'left';
   }
 
@@ -136,16 +141,18 @@ function saveSnapshot(timeline) {
 
 // saveGrid saves the grid of a sweep as its reader has arranged it.
 function saveGrid(grid) {
-  const {name, plain, small} = TEXT_STYLES;
+  const {name, cell, small} = TEXT_STYLES, {style} = document.documentElement;
+  style.colorScheme = 'light'; // the sheet is white, and so takes the shades of a light page
   save('grid.png', sheet => {
     writeHeadline(sheet);
     sheet.newLine(8);
     sheet.paragraph(grid.data.figures[grid.figureAt].title, name);
-    for (const panel of grid.root.querySelectorAll('.panels table')) sheet.table(panel, {...plain, fillStyle: name.fillStyle});
+    sheet.tables([...grid.root.querySelectorAll('.panels table')], cell);
     sheet.newLine(small.height + 4);
     for (const entry of grid.root.querySelectorAll('.legend small')) sheet.write(entry.textContent, small);
     sheet.paragraph([document.querySelector('header p.muted')?.textContent, textOf('[aria-label=Caveats] li')].join(' '), small);
     return sheet;
   });
+  style.colorScheme = '';
 }
 

@@ -166,10 +166,6 @@ type longWaitData struct {
 
 // embed gives the section the most detailed timeline that fits beside the rest of the page.
 func (t *timeline) embed(s *section, rest int) (err error) {
-	if len(t.hosts.rows) == 0 {
-		s.say("The cluster has no GPUs.")
-		return nil
-	}
 	if t.isLater {
 		s.say("A later version of gangplan has made this timeline, and its replay differs from the stored run. All figures are the stored ones.")
 	}

@@ -87,8 +87,7 @@ class Panel {
     return `${present.reduce((sum, s) => sum + s.milli, 0) / 1000} of ${this.timeline.data.milli[job] / 1000} GPUs`;
   }
 
-  // A folded section may have no width, and is printed all the same.
-  draw(width = this.canvas.clientWidth || SNAPSHOT.width, mostHeight = this.timeline.data.panels.length > 4 ? 192 : 256) {
+  draw(width = this.canvas.clientWidth, mostHeight = this.timeline.data.panels.length > 4 ? 192 : 256) {
     const {shown, found} = this.timeline, scale = Math.max(2, devicePixelRatio);
     this.width = width;
     this.height = Math.max(96, Math.min(shown.length * 24, mostHeight));
@@ -246,9 +245,12 @@ class Panel {
     event.preventDefault();
 
     this.move(...STEPS[key] ?? [0, 0]);
+    if (key in STEPS) timeline.hasMovedCursor = true;
     if (key in ZOOMS) timeline.zoom(ZOOMS[key], this.cursor.time);
     if (key === 'Enter') {
-      this.find(this.describe());
+      // The highlighted jobs stay, unless the reader has since moved the cursor to another job.
+      const job = this.describe();
+      if (job >= 0 && (timeline.hasMovedCursor || !timeline.found)) this.find(job);
       timeline.showFound();
     }
     this.move(0, 0);
@@ -385,8 +387,6 @@ class Timeline {
   showWait(panel, rank) {
     const {job, seconds} = panel.longest[rank];
     if (job < 0) return;
-    const section = panel.canvas.closest('details');
-    if (section) section.open = true;
     byId('rack').value = '';
     this.highlight([job], byId('search').value = this.data.names[job]);
     this.showFound(this.submits[job] + seconds);
@@ -397,6 +397,7 @@ class Timeline {
 
   highlight(jobs, text) {
     const {names} = this.data;
+    this.hasMovedCursor = false;
     this.found = text ? new Set(jobs) : undefined;
     this.single = jobs.length === 1 ? jobs[0] : undefined;
     const listed = jobs.slice(0, 3).map(job => names[job]).join(', ') + (jobs.length > 3 ? ', …' : '');

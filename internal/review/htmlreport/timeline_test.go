@@ -52,9 +52,9 @@ workload: {synthetic: {mix: llm, load: 0.7, jobs: `+jobs+`}}}`))), ""))
 func TestTimelineShrinksToFit(t *testing.T) {
 	const room = 4000
 	p := pageOf(t, synthetic("500", "gang-topology"))
-	err := p.timeline.embed(p.host, smallPage-room)
-	if err != nil || len(p.host.Timeline) > room || !strings.Contains(p.host.Sentences[0], "aggregated") {
-		t.Errorf("%d bytes, %q, %v", len(p.host.Timeline), p.host.Sentences, err)
+	err := p.timeline.embed(p.Timeline, smallPage-room)
+	if err != nil || len(p.Timeline.Timeline) > room || !strings.Contains(p.Timeline.Sentences[0], "aggregated") {
+		t.Errorf("%d bytes, %q, %v", len(p.Timeline.Timeline), p.Timeline.Sentences, err)
 	}
 }
 

@@ -14,8 +14,15 @@ import (
 
 // This file gives the answer of a sweep what the slides of a review need.
 
-// NameSchedulers makes the reviews of a sweep say Kueue where the user has typed gang.
-func (s *Sweep) NameSchedulers() { s.namesSchedulers, s.reviewed = true, nil }
+// WithSchedulerNames returns a sweep whose reviews say Kueue where the user has typed gang.
+func (s *Sweep) WithSchedulerNames() *Sweep {
+	named := *s
+	named.namesSchedulers = true
+	if s.reviewed != nil && s.reviewed.Policy() != nil { // any other review has no labels, and need not be made again
+		named.reviewed = nil
+	}
+	return &named
+}
 
 // withSlides adds that to a brief.
 func (r briefing) withSlides(b *answer.Brief) *answer.Brief {
