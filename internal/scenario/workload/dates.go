@@ -87,6 +87,7 @@ func (w *Workload) placeAdditions(stated *file.Workload, r *stage.Report) (added
 		all, late = all+source.Len(), late+lateJobsOf(source, log)
 	}
 	added.AreOutside = 2*late > all
+	noteAddedInMaintenance(w.Sources[0], w.Listed, r)
 	if !addsOneJob(stated) {
 		if added.AreOutside {
 			r.Doubt(notice.JobOutsideLog, "most of the added jobs are submitted after the log ends at %s, so gangplan cannot tell how long they would wait", to)

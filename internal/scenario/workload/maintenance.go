@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -45,14 +47,14 @@ type heldGPUs struct {
 // maintenanceOf returns the largest jobs of a log, as far as all jobs of their sizes ran in a few short windows whose first job was
 // submitted to an almost empty cluster. Any job on nearly all nodes starts on such a cluster, but a user's job has to wait for that.
 // It does not look at the nodes, so that all sizes of a cluster get the same jobs.
-func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenance) {
+func maintenanceOf(jobs *joblist.List, grows func(*workloads.Job) bool) (found maintenance) {
 	arrivals := demand.ArrivalsOf(jobs)
 	period := arrivals.Last - arrivals.First
 	if period < 2*longestWindow {
 		return found
 	}
 
-	// 1. Sum the use, and the work that the factors let grow.
+	// 1. Sum the use, and the work that grows.
 	held := make([]heldGPUs, 0, jobs.Len())
 	var meanUse, growing float64
 	for i, j := range jobs.All() {
@@ -60,7 +62,7 @@ func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenanc
 		h := heldGPUs{window{start, start + min(j.Work(), period)}, j.Submit, j.TotalGPUs(), i}
 		held = append(held, h)
 		meanUse += h.work() / float64(period)
-		if factors.of(j) > 1 {
+		if grows(j) {
 			growing += h.work()
 		}
 	}
@@ -70,7 +72,7 @@ func maintenanceOf(jobs *joblist.List, factors *demandFactors) (found maintenanc
 	slices.SortStableFunc(large, func(a, b heldGPUs) int { return cmp.Compare(b.gpus, a.gpus) })
 	var copied float64
 	for i, h := range large {
-		if j := jobs.Job(h.job); factors.of(&j) > 1 {
+		if j := jobs.Job(h.job); grows(&j) {
 			copied += h.work()
 		}
 		if hasMoreOfSize := i+1 < len(large) && large[i+1].gpus == h.gpus; hasMoreOfSize {
@@ -134,4 +136,19 @@ func (m *maintenance) note(jobs *joblist.List, r *stage.Report) {
 	ids := lists.Map(m.benchmarks, func(h heldGPUs) string { return jobs.Job(h.job).ID })
 	r.Caveat("maintenance-not-copied", "the cluster was otherwise almost empty while it ran the log's %s (%s), so gangplan takes those times for maintenance. "+
 		"The added demand has no jobs of that size, and none of its jobs runs at those times", text.Count(len(ids), "large job"), text.Few(ids, 3))
+}
+
+// noteAddedInMaintenance names the first added job that would run during the benchmarks of a log. added may be nil.
+func noteAddedInMaintenance(log, added *joblist.List, r *stage.Report) {
+	if added == nil || added.Len() == 0 {
+		return
+	}
+	m := maintenanceOf(log, func(*workloads.Job) bool { return false })
+	for _, j := range added.All() {
+		if m.meets(j, j.Submit) {
+			r.Warnings.Add(notice.Doubt("added-in-maintenance", "the added job %s runs into a time that seems to be a maintenance, so the large job %s waits for it, and others wait behind that",
+				decode.Quote(j.ID), decode.Quote(log.Job(m.benchmarks[0].job).ID)).WithRemedy(". ", "To see what the job costs at an ordinary time, give it another date"))
+			return
+		}
+	}
 }
