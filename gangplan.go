@@ -57,7 +57,11 @@ func (s *Scenario) Config() *sim.Config {
 // settled returns the scenario with the start and the settings that its log shows. A single policy is today's scheduler.
 func (s *Scenario) settled(ctx context.Context, policies []string) (scenario.Scenario, error) {
 	if !s.loaded.Parsed().IsOpen() {
-		return s.loaded, nil
+		today, err := site.AsToday(&s.loaded)
+		if err != nil {
+			return scenario.Scenario{}, err
+		}
+		return *today, nil
 	}
 	options := site.Options{Scenario: s.loaded.Parsed(), Changes: &quickstart.Changes{}, Dir: s.dir, Purpose: site.Purpose{Infers: true}}
 	if len(policies) == 1 && policies[0] != "all" {
@@ -102,6 +106,9 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 		return nil, err
 	}
 	outcomes := compared.Stored()
+	if err := run.ReplayPast(ctx, &selected, outcomes); err != nil {
+		return nil, err
+	}
 	d := run.Complete(&selected, outcomes, nil)
 	if err := run.Test(ctx, &selected, outcomes, d, run.Tested{Choice: compared.Choice}); err != nil {
 		return nil, err

@@ -45,6 +45,7 @@
 //   - Capacity over time: events.go resolves the events, eventnodes.go finds their nodes, and calendar.go has those
 //     that the engine plans. service.go lets default quotas follow the nodes, failures.go reads the failures, and
 //     pastevents.go tests events against a log. earlierquotas.go replays the quotas from before today's.
+//     astoday.go tells the cluster as it is today from the cluster as it was.
 //   - What-ifs: whatifs.go resolves their short names, with outage.go and maxtime.go for two of them. sizer.go makes
 //     a cluster larger or smaller.
 //   - Money: prices.go prices the owned nodes, and rented.go completes the rented pools. poolquotas.go gives both

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -15,8 +16,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file replays the quotas that a queue had before today's. The queue of the Config has today's quota, so that every answer
-// starts from that. The calendar sets the first quota at time 0, and today's at the last change.
+// This file replays the quotas that a queue had before today's, for the cluster as it was. The queue of the Config has today's
+// quota. The calendar sets the first quota at time 0, and today's at the last change.
 
 // earlierQuotas returns those entries of the calendar. start is the date of time 0 in the log, or zero. Under scale.load, the
 // changes move with the jobs.
@@ -34,6 +35,10 @@ func earlierQuotas(f *file.File, queues quotas.Queues, start time.Time, r *stage
 		if start.IsZero() && slices.ContainsFunc(history, func(e file.EarlierQuota) bool { return e.Until.IsDate() }) {
 			r.Fail(p, "time 0 has no date: expected times such as 14d, or a log with dates")
 			continue
+		}
+
+		if f.AsToday != nil && slices.Contains(f.AsToday.Queues, given[i].Name) {
+			history = quotaOfCarriedJobs(&given[i], f.Workload.Period, start)
 		}
 
 		var from int64
@@ -67,4 +72,17 @@ func earlierQuotas(f *file.File, queues quotas.Queues, start time.Time, r *stage
 		}
 	}
 	return calendar
+}
+
+// quotaOfCarriedJobs returns all that today's cluster keeps of the earlier quotas of a queue: a higher one under which the
+// jobs ran that a period carries in.
+func quotaOfCarriedJobs(q *file.Queue, period file.Period, start time.Time) []file.EarlierQuota {
+	if period.From == nil {
+		return nil
+	}
+	before := lists.Find(q.Earlier, func(e *file.EarlierQuota) bool { return e.Until.Since(start) >= period.From.Since(start) })
+	if before == nil || *before.GPU <= *q.Quota.GPU {
+		return nil
+	}
+	return []file.EarlierQuota{{Until: *period.From, GPU: before.GPU}}
 }

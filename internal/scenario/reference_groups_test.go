@@ -42,7 +42,7 @@ var fieldGroups = []fieldGroup{
 	{"The control plane", "timing podCreation notice",
 		"These fields say [how long Kubernetes takes to act](../concepts/control-plane.md), and when an admin separates blocked gangs.",
 		"timing: kubernetes\nnotice: {after: 1h, action: suspend}\n"},
-	{"Failures and events", "events failures spares startDate",
+	{"Failures and events", "events asToday failures spares startDate",
 		"`events` changes the cluster at stated times, and `failures` [takes nodes down](../guides/failures.md) at random or as a log has recorded.",
 		"failures: {meanUptime: 240d, meanRepair: 2d}\nspares: {count: 1, per: rack}\n"},
 	{"Short forms of what-ifs", "outage mtbf mttr checkpoint maxTime restartTime borrowing preemption",

@@ -55,15 +55,17 @@ const (
 	// FactAddedRacks is FactGuessed for the uplinks of racks that today's cluster lacks.
 	FactAddedRacks FactCode = "added-racks"
 
-	FactPeakQuotas        FactCode = "peak-quotas"         // a backtest has proposed the quotas
-	FactNeedsModels       FactCode = "needs-models"        // a purchase rests on the guessed training models
-	FactAssumedPreemptor  FactCode = "assumed-preemptor"   // a purchase has tiers and quotas, and nobody has named the scheduler
-	FactOverfilledQuotas  FactCode = "overfilled-quotas"   // its value has two mean waits, as in "37m to 5.0h"
-	FactOverfilledCluster FactCode = "overfilled-cluster"  // likewise, for a site without quotas
-	FactSinceQuotaChange  FactCode = "since-quota-change"  // its field names a queue, and its value is when that got today's quota
-	FactRecentQuotaChange FactCode = "recent-quota-change" // likewise, with the time that the log has after that
-	FactLaterQuotas       FactCode = "later-quotas"        // its value names the quotas that began after the log
-	FactSharedRetries     FactCode = "shared-retries"      // the queues that have no cohort get one in which they cannot borrow
+	FactPeakQuotas        FactCode = "peak-quotas"        // a backtest has proposed the quotas
+	FactNeedsModels       FactCode = "needs-models"       // a purchase rests on the guessed training models
+	FactAssumedPreemptor  FactCode = "assumed-preemptor"  // a purchase has tiers and quotas, and nobody has named the scheduler
+	FactOverfilledQuotas  FactCode = "overfilled-quotas"  // its value has two mean waits, as in "37m to 5.0h"
+	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
+	FactAsToday           FactCode = "as-today"           // its value names the lasting changes during the log
+	FactKeptQuotas        FactCode = "kept-quotas"        // its value names the queues whose cuts stay at their dates
+	FactSinceChange       FactCode = "since-change"       // gangplan has chosen the period; its value is the beginning, and its field the reason
+	FactRecentChange      FactCode = "recent-change"      // its value names a change after which the log is too short for such a period
+	FactLaterQuotas       FactCode = "later-quotas"       // its value names the quotas that began after the log
+	FactSharedRetries     FactCode = "shared-retries"     // the queues that have no cohort get one in which they cannot borrow
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
 	FactStatedToday       FactCode = "stated-today"     // its value is that of a --set which asks no what-if
@@ -155,9 +157,11 @@ var factNotes = map[FactCode]Note{
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill the quotas and raise the mean wait from "+value),
 	FactOverfilledCluster: Warning(OverfilledQuotas,
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill it and raise the mean wait from "+value),
-	FactSinceQuotaChange: Warning(WhatIfTerms, "the quota of "+field+" last changed on "+value+", so the what-if begins then, and the figures are those of the later jobs"),
-	FactRecentQuotaChange: Doubt("recent-quota-change", "the time is too short to judge another quota for "+field+": its quota last changed "+value).
-		WithRemedy(". ", "Use a log with a week or more after that change"),
+	FactAsToday:     Warning(ChangedSite, value+". In these figures, every job has the quotas and nodes of today"),
+	FactKeptQuotas:  Warning(ChangedSite, "the earlier jobs of "+value+" keep the quota that they had, because demand fell when that quota was cut"),
+	FactSinceChange: Warning(ChangedSite, "the figures cover only the jobs since "+value+", because "+field),
+	FactRecentChange: Doubt("recent-change", "the coming jobs may differ from these, because "+value).
+		WithRemedy(". ", "Ask again when the log has twelve days after that change"),
 	FactLaterQuotas: Doubt("later-quotas", "the figures leave out these quotas, which began only after the log ended: "+value).
 		WithRemedy(". ", "To try such a quota on the logged jobs, give --set quota.NAME=GPUS"),
 	FactSharedRetries: Assumption("shared-retries", "the queues share a cohort in which they cannot borrow, so Kueue retries a job that found no nodes when any team's job ends").

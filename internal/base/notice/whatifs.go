@@ -14,3 +14,6 @@ const PartOfModel Code = "part-of-model"
 
 // CutOff is the code of the note on the work that a rule's maxDuration cuts off. It follows the headline.
 const CutOff Code = "cut-off-work"
+
+// ChangedSite is the code of the notes on a cluster that changed during its log. The line Changed has these notes.
+const ChangedSite Code = "changed-site"

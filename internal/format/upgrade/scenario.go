@@ -17,6 +17,7 @@ func Document(root *yaml.Node) {
 		return
 	}
 	defer markGeneratedRules(root) // it needs the facts, which v1alpha1 has only after its upgrade
+	renameQuotaFacts(root)
 	if version.Value != alpha {
 		return
 	}

@@ -130,3 +130,35 @@ func slopeInErrors(ys []float64) float64 {
 	}
 	return xy / math.Sqrt(max(leastResidual, float64(xx*yy)-float64(xy*xy))/(n-2))
 }
+
+// A Shift has the GPUs that some jobs asked for before a time, and since then.
+type Shift struct {
+	Change
+	standardError float64 // of the difference, if each job is a draw of its own
+}
+
+// ShiftAt takes the time in ns.
+func (a Arrivals) ShiftAt(at int64, jobs []Job) Shift {
+	var shift Shift
+	var variance float64
+	for _, j := range jobs {
+		sum, span := &shift.Earlier, at-a.First
+		if j.Submit >= at {
+			sum, span = &shift.Recent, a.Last-at
+		}
+		gpus := float64(j.GPUs) / topology.Milli * float64(j.Duration) / float64(max(1, span))
+		*sum += gpus
+		variance += float64(gpus * gpus)
+	}
+	shift.standardError = math.Sqrt(variance)
+	return shift
+}
+
+// Rises reports whether the jobs ask for much more than before.
+func (s Shift) Rises() bool { return s.Recent > leastRatio*s.Earlier }
+
+// Falls reports whether they ask for much less.
+func (s Shift) Falls() bool { return s.Earlier > leastRatio*s.Recent }
+
+// IsClear reports whether the difference is more than a few large jobs make by chance.
+func (s Shift) IsClear() bool { return math.Abs(s.Rise()) > leastErrors*s.standardError }

@@ -96,7 +96,7 @@ var (
 	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.AddedJobsWait, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints,
 		notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy, notice.CopiesOverstate}
 	inAssumed = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
-	inLines   = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)
+	inLines   = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace, notice.ChangedSite}, inAssumed...)
 )
 
 // unstated leaves out the findings that the headline or a labelled line has.

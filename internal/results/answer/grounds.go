@@ -55,6 +55,8 @@ func (a *Answer) Grounds() (grounds []Ground) {
 	}
 	add("Stuck now", FromLog, a.Screen(Page).Stuck...)
 
+	add("Cluster", FromLog, findings.Only(notice.ChangedSite).Strings()...)
+
 	// 2. gangplan has guessed what the input lacks.
 	if n := a.Review().Networks; n != nil && n.GuessesTraffic {
 		add("Network", FromGuess, "the log does not show the jobs' network traffic, so that is a guess")

@@ -78,13 +78,6 @@ func (o *Opening) SpeakOfOutage(own, whole Ruling) {
 	o.addWholeLog(own, whole, "the whole log hides the long waits during the outage")
 }
 
-// SpeakOfLoweredQuota says that the decision is for the jobs since the quota of a queue fell. The rulings are as in SpeakOfLastWeeks.
-func (o *Opening) SpeakOfLoweredQuota(queue string, own, whole Ruling) {
-	const sentence = "%s %s, because the quota of %s fell then, and only those jobs ran under today's quotas."
-	o.insert(o.afterChances(), Reservation, fmt.Sprintf(sentence, o.basis(), o.Scope.Period.JobsInWords(), text.OneLine(queue)))
-	o.addWholeLog(own, whole, "the earlier jobs of the log ran under another quota")
-}
-
 // AddedInPeriod says what a period that gangplan has chosen does with the jobs that a what-if adds to the log.
 type AddedInPeriod struct {
 	Jobs    int    // in the whole what-if

@@ -36,7 +36,7 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 
 // addRecordedRow puts the log's own p95 wait under the simulated ones, if the log has been checked.
 func addRecordedRow(b *answer.Brief, isToday bool) {
-	if b.Check.QuotedP95() == nil {
+	if b.Check.QuotedP95() == nil || b.Check.OfPast {
 		return
 	}
 	row := answer.Row{Kind: answer.RecordedRow, Labels: []string{answer.LogLabel}, IsToday: isToday}

@@ -30,3 +30,25 @@ type Match struct {
 
 // WaitStatistics are the keys of the figures of a Record.
 var WaitStatistics = []string{"mean", "p50", "p90", "p95", "p99", "max"}
+
+// AsToday makes a scenario [the cluster as it is today](../concepts/site.md#a-cluster-that-changed-during-its-log). The
+// dates of its lasting changes then serve only to check the replay against the log.
+type AsToday struct {
+	Queues []string `yaml:"queues" json:",omitzero"` // the queues that have their `quota` throughout, and not the `earlier` ones
+	Events []int    `yaml:"events" json:",omitzero"` // the positions, from 0, of the events add, retire and setQuota that take place at time 0
+}
+
+// AsTodayPath is that of File.AsToday.
+const AsTodayPath = "asToday"
+
+// AsItWas returns the file with each change at its date. The error is a decode.Errors.
+func (f *File) AsItWas() (*File, error) {
+	if f.AsToday == nil {
+		return f, nil
+	}
+	dated, err := Set(f.name, AsTodayPath, "null")
+	if err != nil {
+		return nil, err
+	}
+	return f.With(dated)
+}

@@ -535,3 +535,8 @@ workload:
 ---
 queues: [{name: default, quota: {gpu: 16}, earlier: [{until: 14d, gpu: 32}]}]
 workload: {jobs: [{id: a, pods: 1, gpusPerPod: 8, duration: 1h}]}
+---
+workload: {jobs: [{id: a, duration: 1h, gpus: 8, queue: llm}]}
+queues: [{name: llm, quota: {gpu: 16}, earlier: [{until: 10d, gpu: 8}]}]
+events: [{at: 12d, do: add, domain: rack-3}]
+asToday: {queues: [llm], events: [0]}

@@ -24,8 +24,8 @@ func recordedPodGPUs(jobs *joblist.List, log *recorded.Log, on Platform) int64 {
 	sizes := lists.Map(site.Cluster.Nodes, func(n topology.Node) int64 { return n.Allocatable[topology.GPU] })
 	overfillsNodesAbove := func(size int64, finder *needs.Finder) bool {
 		capacity := lists.Sum(lists.Filter(sizes, func(own int64) bool { return own > size }))
-		share, _ := excessOf(useOfNodesAbove(size, jobs, log, finder), capacity)
-		return share > toleratedTime
+		_, isClear := ExcessOverNodes(useOfNodesAbove(size, jobs, log, finder), capacity)
+		return isClear
 	}
 
 	if overfillsNodesAbove(0, inLog) { // the log comes from another cluster

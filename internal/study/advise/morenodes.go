@@ -47,7 +47,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 		more.LogExceedsCluster = refusal.Doubt == notice.LogExceedsCluster
 	}
 	isWhatIf := c.search.evaluator != nil && c.search.evaluator.WhatIf != nil // the recorded waits are then those of another cluster
-	if isWhatIf || !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {
+	if isWhatIf || today.HasOtherPast() || !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {
 		return more, nil
 	}
 

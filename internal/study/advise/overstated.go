@@ -80,10 +80,13 @@ func (s *search) logShowsHangs() (bool, error) {
 	return 4*measured.GPUHours >= replayed, nil
 }
 
-// withoutWhatIfs returns the settings that give a file the demand, the nodes and the rules of its log, or nil if it has those.
+// withoutWhatIfs returns the settings that give a file the demand, the nodes, the rules and the past of its log, or nil if it has those.
 func withoutWhatIfs(f *file.File) (undo []levers.Setting) {
 	for _, path := range record.ChangedDemand(f) {
 		undo = append(undo, levers.Setting{Path: path, Value: "null"})
+	}
+	if f.AsToday != nil {
+		undo = append(undo, levers.Setting{Path: file.AsTodayPath, Value: "null"})
 	}
 	if f.Scale.Cluster != 0 || f.Scale.Nodes != nil {
 		undo = append(undo, levers.Setting{Path: "scale.cluster", Value: "null"}, levers.Setting{Path: "scale.nodes", Value: "null"})

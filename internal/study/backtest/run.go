@@ -29,6 +29,9 @@ var ErrHopelessTimeout = errors.New("backtest: under 1% of the gangs can meet th
 // ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
 func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error, overrides ...file.Override) (*Report, error) {
 	f, err := evaluator.Today().With(overrides...)
+	if err == nil {
+		f, err = f.AsItWas()
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -80,8 +80,12 @@ func judge(ctx context.Context, r *gate.Review, before, after *scenario.Scenario
 		if lostLoad != nil && !failsAnyway { // a change may be harmless only at the lower load
 			return fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
 		}
+		was, replayed, err := record.RunAsItWas(ctx, before, sides[0].run)
+		if err != nil {
+			return err
+		}
 		var onMatch notice.List
-		r.Match, onMatch = matchOf(before, sides[0].run)
+		r.Match, onMatch = matchOf(was, replayed)
 		r.Findings = reviewFindings(slices.Concat(notice.List(r.Findings), onMatch), r.Outcome, before, after)
 	}
 	return judgeCounts(ctx, r, before)

@@ -62,7 +62,7 @@ func (s *steps) causeNotes(p *Plan) notice.List {
 	if p.Kind == answer.Keep || p.Record.Waiting() == nil {
 		return nil
 	}
-	return record.CauseNotes(s.today, s.auditFor(p))
+	return record.CauseNotes(s.today.AsItWas(), s.auditFor(p))
 }
 
 // recordedWaiting is Recorded with the p95 wait of the simulation.

@@ -20,6 +20,7 @@ const (
 	scaled                             // scale.cluster changes the nodes
 	otherNodes                         // a backtest has seen another number of nodes
 	otherRules                         // a what-if, or a backtest has seen another policy or other waits
+	otherPast                          // it has today's quotas or nodes at a time when the cluster had others
 )
 
 // The differences that rule out each use of a record.
@@ -27,14 +28,14 @@ const (
 	// ForBacktest allows other nodes, because a user who backtests with them says that the cluster had them.
 	ForBacktest = otherDemand | advised
 	// forMismatch does not: nobody has said so, and other waits are the point of a scaled run.
-	forMismatch = ForBacktest | scaled
+	forMismatch = ForBacktest | scaled | otherPast
 	// ForToday is for showing the recorded waits as today's. Those stay today's if a scenario gets rented pools or
 	// other settings, which a plan then weighs against them.
-	ForToday = ForBacktest | otherNodes
+	ForToday = ForBacktest | otherNodes | otherPast
 	// ForSimulation is for setting the recorded waits against the simulated ones of the same scenario.
 	ForSimulation = ForToday | otherRules
 	// ForFit is for taking a job's recorded start as proof that it fits the scenario's nodes and quotas.
-	ForFit = scaled | otherNodes | otherRules
+	ForFit = scaled | otherNodes | otherRules | otherPast
 )
 
 // DifferenceOf returns what a scenario's file shows.
@@ -44,6 +45,9 @@ func DifferenceOf(f *file.File) (d Difference) {
 	}
 	if f.Record != nil && len(f.Record.Changes) > 0 {
 		d |= advised
+	}
+	if f.AsToday != nil {
+		d |= otherPast
 	}
 	variesCluster := f.Workload.Logged != nil && f.Workload.Logged.Fields["cluster"] != ""
 	if cmp.Or(f.Scale.Cluster, 1) != 1 || len(f.Scale.Nodes) > 0 || variesCluster {

@@ -26,6 +26,8 @@
 //     scenario. hardware.go finds the partitions that are named for GPU models.
 //   - What qualifies an answer: notes.go doubts the load, premises.go finds what advice takes for granted, and
 //     purchase.go has the notes before a purchase. inplace.go finds the changes that a site has made already.
+//   - A cluster that changed during its log: lasting.go lists the changes, judged.go finds the times before which the jobs say
+//     little about today, and past.go replays the cluster as it was.
 //   - Further runs: otherstart.go finds the other start of a log, and lastweeks.go its last weeks. userlimit.go tries a higher limit for users, and cap.go
 //     the cluster without its cap on run times. period.go finds the weeks after a rise, and the days of an outage.
 //     addedjobs.go moves added jobs into those periods. lookback.go sums the log for a review.

@@ -23,7 +23,11 @@ type Reference struct {
 	waits  Waits // as recorded, unless the runs are not meant to have them
 
 	unstarted workAmount // see unstartedInLog
+	isOfPast  bool
 }
+
+// isOfPast reports whether a scenario is a cluster as it was, of which a command has made another as it is today.
+func isOfPast(s *scenario.Scenario) bool { return s.Parsed().Facts.Has(notice.FactAsToday) }
 
 // Waits are in seconds, and nil where they are unknown.
 type Waits struct {
@@ -118,7 +122,7 @@ func newReference(s *scenario.Scenario, waits Waits) Reference {
 	if waits.mean != nil && !DifferenceOf(s.Parsed()).Allows(forMismatch) {
 		waits = Waits{}
 	}
-	return Reference{tested: s.Record.Match, waits: waits, unstarted: unstartedInLog(s.Config)}
+	return Reference{tested: s.Record.Match, waits: waits, unstarted: unstartedInLog(s.Config), isOfPast: isOfPast(s)}
 }
 
 // Mismatch is Reference.Mismatch for a document, which has the waits of exactly the jobs with a recorded one.

@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -25,9 +27,8 @@ const fewestJobsOfOutage = 100
 // A HardPeriod is the last four weeks after a rise of demand, or the days of an outage that the user asks about.
 type HardPeriod struct {
 	file.Period
-	IsOfOutage   bool
-	LoweredQuota string // the queue whose quota fell when the period began, or ""
-	Added        answer.AddedInPeriod
+	IsOfOutage bool
+	Added      answer.AddedInPeriod
 
 	followsOutage bool     // which has ended before it
 	moves         []string // the paths and values that bring added jobs into it
@@ -61,9 +62,6 @@ func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardP
 	if period, hasOne := PeriodOfOutage(logged, e.Base); hasOne {
 		periods = append(periods, HardPeriod{Period: period, IsOfOutage: true})
 	}
-	if period, hasOne := periodSinceLastCut(logged); hasOne {
-		periods = append(periods, period)
-	}
 	for i := range periods {
 		periods[i].listedEntries = len(e.Base.Workload.Jobs)
 		periods[i].takeAddedJobs(e, logged)
@@ -71,25 +69,10 @@ func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardP
 	return trend, periods, nil
 }
 
-// periodSinceLastCut returns the jobs since a quota last fell within the log. Only those ran under today's quotas, so the
-// earlier jobs can hide that a target is missed today.
-func periodSinceLastCut(logged *scenario.Scenario) (period HardPeriod, hasOne bool) {
-	jobs := PeriodOf(logged)
-	latest := jobs.First
-	for _, q := range logged.Parsed().Queues {
-		if len(q.Earlier) == 0 || q.Quota == nil || q.Quota.GPU == nil {
-			continue
-		}
-		before := q.Earlier[len(q.Earlier)-1]
-		if at := before.Until.Since(logged.Start); *q.Quota.GPU < *before.GPU && latest < at && at <= jobs.Last {
-			latest, period = at, HardPeriod{Period: file.Period{From: new(before.Until)}, LoweredQuota: q.Name}
-		}
-	}
-	return period, latest > jobs.First
-}
-
+// leavesPeriodOpen reports whether the user has not said which part of a log counts.
 func leavesPeriodOpen(f *file.File) bool {
-	return f.Workload.Trace != nil && !f.Workload.Period.IsStated() && f.Window.From == nil && f.Window.To == 0
+	isStated := f.Workload.Period.IsStated() && !f.Facts.Has(notice.FactSinceChange)
+	return f.Workload.Trace != nil && !isStated && f.Window.From == nil && f.Window.To == 0
 }
 
 func trendOf(s *scenario.Scenario) *demand.Trend {
@@ -111,7 +94,7 @@ func PeriodOfOutage(logged *scenario.Scenario, whatIf *file.File) (p file.Period
 		return p, false
 	}
 	at := outage.At.Since(logged.Start)
-	from, to := max(0, at-demand.Day), at+int64(outage.For)
+	from, to := max(file.Or(logged.Cut(), workload.Cut{}).From, at-demand.Day), at+int64(outage.For)
 
 	jobs := lists.Filter(scenario.MeasuredJobs(logged.Config), func(j demand.Job) bool { return j.Submit >= from })
 	if len(jobs) == 0 {
@@ -132,6 +115,9 @@ func (h *HardPeriod) Of(e *study.Evaluator) (*study.Evaluator, error) {
 	}
 	cut, err := e.Edited(func(f *file.File) (*file.File, error) {
 		pairs := slices.Concat(pairs, h.movesOf(f))
+		if f.Facts.Has(notice.FactSinceChange) {
+			pairs = append(pairs, "facts", file.BlockOrNull(f.Facts.Without(notice.FactSinceChange)))
+		}
 		if f.Record == nil {
 			return With(f, pairs...)
 		}

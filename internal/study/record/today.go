@@ -122,7 +122,7 @@ func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*Wha
 	}
 	r := Record{fewestGPUs: FewestGPUs(s.Config)}
 	r.compare(s, outcome.Result, allWaits())
-	if p95, ok := r.Recorded[MetricOf("p95")]; ok {
+	if p95, ok := r.Recorded[MetricOf("p95")]; ok && !s.HasOtherPast() {
 		w.recorded = &p95
 	}
 
@@ -133,7 +133,11 @@ func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*Wha
 
 	// A change of the demand or the size leaves the limits and outages of the site as they are. Any other may add or end them.
 	changesMore := slices.ContainsFunc(w.changes, func(change string) bool { return !strings.Contains(change, "scale.") })
-	w.check = Check(s, WaitsOf(today))
+	was, replayed, err := RunAsItWas(ctx, s, today)
+	if err != nil {
+		return nil, err
+	}
+	w.check = Check(was, WaitsOf(replayed))
 	if w.check != nil && changesMore {
 		w.check.LacksWaiting = false
 	}

@@ -71,6 +71,7 @@ func CheckToday(ctx context.Context, s *scenario.Scenario, outcomes []study.Outc
 		return nil
 	}
 
+	s = s.AsItWas()
 	label := s.Today().Policy
 	today, unknown := steps.Under(s, label, nil)
 	if unknown != nil { // a stored run may name a policy that its list no longer has

@@ -134,7 +134,7 @@ func (k Tested) logged(s *scenario.Scenario) *scenario.Scenario {
 	if k.ReplacesPolicy {
 		label = labelOfToday(k.Today)
 	}
-	own, unknown := steps.Under(cmp.Or(k.Today, s), label, nil)
+	own, unknown := steps.Under(cmp.Or(k.Today, s).AsItWas(), label, nil)
 	if unknown != nil {
 		return nil
 	}

@@ -20,9 +20,10 @@ import (
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
 	steps := ranking.StepsIn(d.Finding)
-	mismatch := mismatchOf(s, outcomes, d)
+	was, replayed, checked := asItWas(s, outcomes, d)
+	mismatch := mismatchOf(was, replayed, checked)
 	if mismatch == nil && steps != nil {
-		mismatch = record.UnstatedLimits(s)
+		mismatch = record.UnstatedLimits(was)
 	}
 	ofToday := checkOfToday(outcomes)
 	matchesWithoutRow := ofToday != nil && ofToday.Match != string(record.Poor)
@@ -30,31 +31,31 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are the point of these rows
 	}
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
-		mismatch.Add(explainMissedWait(s, d)...)
+		mismatch.Add(explainMissedWait(was, checked)...)
 	}
 	if ofToday == nil {
-		storeCheck(s, d, whatIf, mismatch != nil)
+		storeCheck(was, checked, whatIf, mismatch != nil)
 	}
 	if len(d.Runs) > 1 && steps == nil { // the headline starts from the row that matches the log
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = ranking.Findings(ranking.Notes(d.Finding), s.Assumptions, d.Warnings)
 	}
-	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
+	isConfirmed := mismatch == nil && record.ReferenceOf(was).MeanWait() > 0
 	if steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
 		steps.Facts().PoolsQueues = limits == record.LimitsUnknown
 	}
 	if steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
-		steps.Facts().HardlyWaited = record.HardlyWaited(s)
+		steps.Facts().HardlyWaited = record.HardlyWaited(was)
 	}
 	if steps != nil && whatIf != nil && steps.Facts().MoreNodes != nil { // the recorded waits are those of another cluster
 		steps.Facts().MoreNodes.RealP95 = nil
 	}
 	var onPurchase notice.List
 	if steps != nil && steps.LeavesLongWaits() {
-		onPurchase = record.PurchaseNotes(s, steps.Check().BearsOutLog())
+		onPurchase = record.PurchaseNotes(was, steps.Check().BearsOutLog())
 	} else if steps != nil && whatIf == nil {
-		onPurchase = record.CauseNotes(s, record.AuditBeside(s, steps.Check().BearsOutLog()))
+		onPurchase = record.CauseNotes(was, record.AuditBeside(was, steps.Check().BearsOutLog()))
 	}
 	if whatIf != nil {
 		onPurchase = record.WithoutRecordedWaitOfOthers(onPurchase)
@@ -139,7 +140,8 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 
 	// The site may run another scheduler than the supposed one, or have made the change already.
 	proposed, log := steps.Recommended, record.ReferenceOf(s)
-	matchesWithChange := log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil
+	isComparable := !s.Parsed().Facts.Has(notice.FactAsToday) // the change has run only on today's cluster
+	matchesWithChange := isComparable && log.MeanWait() > 0 && log.Mismatch([]record.Waits{record.WaitsOf(proposed.Runs[0])}) == nil
 	switch {
 	case steps.IsConditional() && ofPolicy(s.Today().Policy) == nil:
 		mismatch.Add(notice.Doubt(notice.FittingScheduler, "The recorded waits fit %s, and not %s.", ranking.BatchScheduler, steps.All[0].Name))

@@ -9,7 +9,10 @@
 //
 //	facts -> nodes, quotas, recorded waits, start -> today -> what-ifs -> manifests
 //
+// Up to there, the scenario is the cluster as it was during the log. today.go then makes it the cluster as it is today, and
+// chooses the jobs on which a decision is judged. laterquotas.go leaves out the quotas that began after those jobs.
+//
 // Purpose names the intended differences between the commands. Changes are chosen on Site.Evaluator, and
 // Site.Purchase lacks its guessed training models. A scenario stores what was inferred in its field
-// facts. A match with the record always uses Evaluator.Today.
+// facts. A match with the record always uses record.AsLogged, or Scenario.AsItWas.
 package site

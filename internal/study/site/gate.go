@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -35,11 +34,15 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 	}
 
 	facts := statedFacts(&shared, nil)
+	var today *cluster
 	if before != nil {
-		shown, err := shownBefore(ctx, o, r)
+		today, err = settleBefore(ctx, o, r)
 		if err != nil {
 			return nil, err
 		}
+	}
+	if today != nil {
+		shown := today.facts.Shown
 		facts.Shown.PodGPUs = shown.PodGPUs
 		if !after.PlacesPods(before.Scheduler) { // a change of placement is replayed as it is written
 			facts.Shown.Packing = shown.Packing
@@ -53,23 +56,28 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 	if err := c.addWhatIfs(); err != nil {
 		return nil, err
 	}
-	return &Site{Evaluator: c.evaluator, Facts: c.facts, Generated: r.input.Generated, Traces: &r.root.Traces}, nil
+	settled := &Site{Evaluator: c.evaluator, Facts: c.facts, Generated: r.input.Generated, Traces: &r.root.Traces}
+	if today == nil { // without the quotas before the change, only the nodes can have changed
+		today = c
+	}
+	return settled, settled.moveToToday(today.evaluator, nil)
 }
 
-// shownBefore settles the site as any other command does with these manifests. It shares the reading of the log.
-func shownBefore(ctx context.Context, o Options, shared *reading) (notice.Inferred, error) {
+// settleBefore settles the site as any other command does with these manifests. It shares the reading of the log, and returns nil if
+// that shows nothing.
+func settleBefore(ctx context.Context, o Options, shared *reading) (*cluster, error) {
 	if !shared.input.Generated.Config.HasRecordedWaits() {
-		return notice.Inferred{}, nil
+		return nil, nil
 	}
 	o.Use = ForBacktest // every flag describes the site
 	r, invalid := read(&o, shared.root)
 	if invalid != nil { // the review reports that with the file and the line
-		return notice.Inferred{}, nil
+		return nil, nil
 	}
 	r.onlyInfers = true
 	today, err := r.settle(ctx, statedFacts(&o, r.log))
 	if err != nil {
-		return notice.Inferred{}, err
+		return nil, err
 	}
-	return today.facts.Shown, nil
+	return today, today.addWhatIfs()
 }

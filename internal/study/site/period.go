@@ -13,13 +13,17 @@ import (
 
 const periodField = "workload.period"
 
+func setsPeriod(change file.Override) bool {
+	return strings.HasPrefix(change.Path.String(), periodField)
+}
+
 // withoutPeriod returns the options for the whole log, and the edit that gives a file of that site its period. The edit is nil if
 // nothing sets one.
 func (o Options) withoutPeriod() (Options, func(*file.File) (*file.File, error), error) {
 	var stated file.Period
 	isSet := false
 	ofPeriod, others := o.Changes.Split(func(change file.Override) bool {
-		if !strings.HasPrefix(change.Path.String(), periodField) {
+		if !setsPeriod(change) {
 			return false
 		}
 		isSet = isSet || change.Value.Origin != "--trace" // which only drops a period

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -84,7 +83,7 @@ func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, 
 
 	leading := whole
 	noteUnserved := func(period *record.HardPeriod) {
-		if period.IsOfOutage || period.LoweredQuota != "" || trend.IsRising() {
+		if period.IsOfOutage || trend.IsRising() {
 			found.Notes.Add(UnservedNote(period))
 		}
 	}
@@ -125,9 +124,6 @@ func UnservedNote(period *record.HardPeriod) notice.Note {
 	if period.IsOfOutage {
 		n = notice.Doubt(UnservedPeriod, "The jobs that meet the outage may need more nodes than this")
 	}
-	if period.LoweredQuota != "" {
-		n = notice.Doubt(UnservedPeriod, "The quota of %s fell within the log, and the jobs since then may miss the target on this size", text.OneLine(period.LoweredQuota))
-	}
 	return n.WithRemedy("; ", "%s answers for those", period.Flags())
 }
 
@@ -144,9 +140,6 @@ func (p Periods) Word(o *answer.Opening, log *metrics.Log, own, whole answer.Rul
 	case p.Leading.IsOfOutage:
 		o.AddRise()
 		o.SpeakOfOutage(own, whole)
-	case p.Leading.LoweredQuota != "":
-		o.AddRise()
-		o.SpeakOfLoweredQuota(p.Leading.LoweredQuota, own, whole)
 	default:
 		o.SpeakOfLastWeeks(own, whole)
 		if p.servesOutage && own.NodesToBuy != nil {

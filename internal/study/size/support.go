@@ -109,7 +109,7 @@ func (s *search) refusal(today *Today) *Refusal {
 	}
 
 	// 1. Waits beside many GPUs that were never used are those of a smaller cluster.
-	if s.smallerCluster != nil && today.missedInRecord() {
+	if s.smallerCluster != nil && (today.missedInRecord() || q.given.HasOtherPast() && !today.suffices()) {
 		return s.smallerCluster
 	}
 

@@ -119,7 +119,7 @@ func (s *search) todayAt(point *Point) (*Today, error) {
 		return nil, err
 	}
 	t.Met, t.Metrics = t.point.MeetsAsSimulated(), pick(t.point.Metrics, s.q.targetMetrics())
-	if s.record == nil {
+	if s.record == nil || s.q.given.HasOtherPast() { // the recorded waits are then no verdict on today's cluster
 		return t, nil
 	}
 	met := true

@@ -74,14 +74,21 @@ func addBurst(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps
 
 // tryHigherLimit gives the first step the result of record.TryHigherLimit.
 func tryHigherLimit(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) error {
-	first := compared.All[0]
+	s, run, err := record.RunAsItWas(ctx, s, compared.All[0].Runs[0])
+	if err != nil {
+		return err
+	}
+	first := *compared.All[0]
+	if run != first.Runs[0] {
+		first = ranking.Candidate{Runs: []*metrics.Run{run}}
+	}
 	mean := record.Pair{Recorded: record.ReferenceOf(s).MeanWait(), Predicted: first.Amount(record.MetricOf("mean"))}
 	if !mean.TooShort() {
 		return nil
 	}
 
-	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(first.Runs[0]).P95())
-	err := record.TryHigherLimit(ctx, s, s.Today().Policy, waiting)
+	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(run).P95())
+	err = record.TryHigherLimit(ctx, s, s.Today().Policy, waiting)
 	if waiting != nil && waiting.ProtectingLimit() != nil {
 		compared.Facts().RaisedLimit = waiting.ProtectingLimit().Raised
 	}

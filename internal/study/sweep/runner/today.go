@@ -61,7 +61,7 @@ func (p *Plan) findToday() *sweep.Today {
 	if s == nil {
 		return nil
 	}
-	p.log = record.ReferenceOf(s)
+	p.log = record.ReferenceOf(s.AsItWas())
 	// The log comes from today's cluster, so it need not fit the other sizes.
 	p.warnings = slices.DeleteFunc(p.warnings, func(n notice.Note) bool {
 		return n.Code == notice.LogExceedsCluster && !slices.Contains(s.Warnings.Strings(), n.String())
@@ -100,10 +100,16 @@ func (p *Plan) matchLog(ctx context.Context, results *sweep.Sweep) error {
 		runs = append(runs, run)
 	}
 	var mismatch notice.List
+	var replayed []*metrics.Run
 	if !results.HasStoppedCellOfToday() {
-		mismatch = p.log.Mismatch(lists.Map(runs, record.WaitsOf))
+		var err error
+		replayed, err = p.asItWas(ctx, runs)
+		if err != nil {
+			return err
+		}
+		mismatch = p.log.Mismatch(lists.Map(replayed, record.WaitsOf))
 		if mismatch == nil && explains {
-			mismatch = record.UnstatedLimits(p.todaysScenario())
+			mismatch = record.UnstatedLimits(p.todaysScenario().AsItWas())
 		}
 	}
 
@@ -118,12 +124,30 @@ func (p *Plan) matchLog(ctx context.Context, results *sweep.Sweep) error {
 	}
 
 	// 2. Explain it.
-	s := p.todaysScenario()
+	s, run := p.todaysScenario().AsItWas(), replayed[len(replayed)-1]
 	simulated, _ := metrics.RankedValues(run).Get(record.MetricOf("mean"))
 	waiting, causes := record.MissedWaiting(s, record.Pair{Recorded: p.log.MeanWait(), Predicted: simulated}, record.WaitsOf(run).P95())
 	today.MissedWaitSeconds, today.RecordedWaiting = p.log.MeanWait(), waiting
 	results.Warnings.Add(causes...)
 	return record.TryHigherLimit(ctx, s, today.Policy, waiting)
+}
+
+// asItWas returns the runs that can be compared with the log, given some runs of today's cluster.
+func (p *Plan) asItWas(ctx context.Context, runs []*metrics.Run) (replayed []*metrics.Run, err error) {
+	if p.evaluator.Today().AsToday == nil || len(runs) == 0 {
+		return runs, nil
+	}
+	s, byPolicy := p.todaysScenario(), map[string]*metrics.Run{}
+	for _, run := range runs {
+		if byPolicy[run.Policy] == nil {
+			_, byPolicy[run.Policy], err = record.RunAsItWas(ctx, s, run)
+		}
+		if err != nil {
+			return nil, err
+		}
+		replayed = append(replayed, byPolicy[run.Policy])
+	}
+	return replayed, nil
 }
 
 // checkToday sets the scheduler that the answer speaks of against the recorded waits, whichever cells the sweep has.
@@ -178,10 +202,15 @@ func (p *Plan) policyToCheck(ctx context.Context, today *scenario.Scenario, resu
 	}
 
 	// 3. Take the listed one that is closest to the log, as a run of several policies does. No size rests on a poor match.
-	runs, err := p.listedRunsOfToday(ctx, today, results)
-	if len(runs) == 0 {
+	listed, err := p.listedRunsOfToday(ctx, today, results)
+	if len(listed) == 0 {
 		return assumed, err
 	}
+	replayed, err := p.asItWas(ctx, listed)
+	if err != nil {
+		return "", err
+	}
+	runs := lists.Map(replayed, func(run *metrics.Run) metrics.Run { return *run })
 	closest := &runs[p.log.Closest(runs, assumed)]
 	if isPurchase && !p.log.Grade(record.WaitsOf(closest)).BearsOutLog() {
 		return assumed, nil
@@ -190,8 +219,8 @@ func (p *Plan) policyToCheck(ctx context.Context, today *scenario.Scenario, resu
 }
 
 // listedRunsOfToday returns the runs of today's cells. Without such cells, it makes the runs if expected waits may rest on one.
-func (p *Plan) listedRunsOfToday(ctx context.Context, today *scenario.Scenario, results *sweep.Sweep) ([]metrics.Run, error) {
-	runs := lists.Map(lists.Filter(results.AllCells(), results.IsToday), func(c *sweep.Cell) metrics.Run { return *c.Run() })
+func (p *Plan) listedRunsOfToday(ctx context.Context, today *scenario.Scenario, results *sweep.Sweep) ([]*metrics.Run, error) {
+	runs := lists.Map(lists.Filter(results.AllCells(), results.IsToday), (*sweep.Cell).Run)
 	expectsWaits := p.targets != nil || p.variesSize()
 	if len(runs) > 0 || !expectsWaits || !results.LeavesOutAssumedPolicy() {
 		return runs, nil
@@ -206,7 +235,7 @@ func (p *Plan) listedRunsOfToday(ctx context.Context, today *scenario.Scenario, 
 		if err != nil {
 			return nil, err
 		}
-		runs = append(runs, *run)
+		runs = append(runs, run)
 	}
 	return runs, nil
 }
@@ -214,7 +243,11 @@ func (p *Plan) listedRunsOfToday(ctx context.Context, today *scenario.Scenario, 
 // checkUnder takes the run of today's cell. If that is nil or has other jobs than the log, it makes the run that a plan checks.
 func (p *Plan) checkUnder(ctx context.Context, today *scenario.Scenario, label string, run *metrics.Run) (*metrics.LogCheck, error) {
 	if run != nil && record.ChangedLog(today.Parsed()) == nil {
-		return record.Check(today, record.WaitsOf(run)), nil
+		was, replayed, err := record.RunAsItWas(ctx, today, run)
+		if err != nil {
+			return nil, err
+		}
+		return record.Check(was, record.WaitsOf(replayed)), nil
 	}
 	by, err := size.NewEstimator(ctx, p.evaluator, label, size.Terms{AcceptLoad: p.acceptLoad})
 	if err != nil {
@@ -256,7 +289,7 @@ func (p *Plan) purchaseNotes(ctx context.Context, results *sweep.Sweep) (notice.
 	if isAssumed && notes != nil {
 		notes = notice.List{notice.Warning(notice.BatchAnswer, "if you run %s, %s", ranking.BatchScheduler, notes[0].Text).Weighing(notice.Background)}
 	}
-	notes.Add(record.PurchaseNotes(s, results.Today.MatchesRecord)...)
+	notes.Add(record.PurchaseNotes(s.AsItWas(), results.Today.MatchesRecord)...)
 	if own := new(*s); own.Select([]string{label}) == nil {
 		notes.Add(size.HaltNotes(own, slices.Max(lists.Map(p.variants, func(v *variant) int64 { return v.traits.GPUs })))...)
 	}

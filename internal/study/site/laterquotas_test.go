@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
@@ -30,14 +29,14 @@ func logWithCut(laterWait int) string {
 	return log
 }
 
-// quotasOfA returns the GPUs that the calendar gives queue a, and its quota of today.
+// quotasOfA returns the GPUs that the calendar of the cluster as it was gives queue a, and its quota of today.
 func quotasOfA(t *testing.T, s *Site) (history []int64, today int64) {
 	t.Helper()
 	resolved, err := s.Scenario()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, entry := range resolved.Config.Calendar {
+	for _, entry := range resolved.AsItWas().Config.Calendar {
 		history = append(history, entry.Quota[0].Amount/topology.Milli)
 	}
 	return history, quotas.GPUsOf(&resolved.Config.Queues[0]) / topology.Milli
@@ -93,31 +92,6 @@ func TestTheLogContradictsAWrongDate(t *testing.T) {
 	}
 }
 
-func TestAWhatIfOnAChangedQuotaBeginsAtItsLastChange(t *testing.T) {
-	for _, c := range []struct {
-		name, quotas, set string
-		fromDay           int64
-		isTooShort        bool
-	}{
-		{"an inferred cut", "", "queues[a].quota.gpu=12", 9, false}, // when a last used more
-		{"a stated cut", "a=16,a=8@10d,b=8", "queues[a].quota.gpu=12", 10, false},
-		{"a recent cut", "a=16,a=8@17d,b=8", "queues[a].quota.gpu=12", 17, true},
-		{"a cut after the log", "a=16,a=8@30d,b=8", "queues[a].quota.gpu=12", 0, false},
-		{"another team", "", "queues[b].quota.gpu=12", 0, false},
-	} {
-		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: c.quotas}, c.set)
-		today, err := s.ResolveAsIs(s.Today())
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		fromDay, isTooShort := record.PeriodOf(today).First/demand.Day, s.Base.Facts.Has(notice.FactRecentQuotaChange)
-		if fromDay != c.fromDay || isTooShort != c.isTooShort || s.WhatIf == nil {
-			t.Errorf("%s: the what-if %v begins on day %d and is too short = %v, want %d and %v", c.name, s.WhatIf != nil, fromDay, isTooShort, c.fromDay, c.isTooShort)
-		}
-	}
-}
-
 func TestAPeriodHasTheQuotaOfItsEnd(t *testing.T) {
 	for to, want := range map[string]int64{"9d": 16, "19d": 8} {
 		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: "a=16,a=8@10d,b=8"}, periodField+".to="+to, "queues[a].quota.gpu=4")
@@ -137,23 +111,6 @@ func TestAQuotaThatBeganAfterTheLogIsLeftOutAndNamed(t *testing.T) {
 		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: stated})
 		if _, today := quotasOfA(t, s); today != want || s.Base.Facts.Has(notice.FactLaterQuotas) != (want == 16) {
 			t.Errorf("%s: a has %d GPUs, with the facts %v; want %d, and a fact only on a later quota", stated, today, s.Base.Facts, want)
-		}
-	}
-}
-
-func TestAPurchaseAlsoServesTheJobsSinceAQuotaFell(t *testing.T) {
-	for stated, want := range map[string]string{"a=16,a=8@10d,b=8": "a", "a=8,a=16@10d,b=8": "", "a=16,b=8": ""} {
-		s := settle(t.Context(), t, logWithCut(2), Options{Policy: "backfill", Quotas: stated})
-		_, periods, err := record.HardPeriods(s.Evaluator, false)
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := ""
-		for _, period := range periods {
-			got += period.LoweredQuota
-		}
-		if got != want {
-			t.Errorf("%s: the period begins at the cut of %q, want %q", stated, got, want)
 		}
 	}
 }
