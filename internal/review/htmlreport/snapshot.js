@@ -68,7 +68,8 @@ class Sheet {
       widths[from] = Math.max(widths[from] ?? 70, to === from + 1 ? pen.measureText(cell.textContent).width + 20 : 0);
     }
     const sum = (from, to) => widths.slice(from, to).reduce((total, width) => total + width, 0);
-    const abreast = Math.max(1, Math.min(panels.length, Math.floor((SNAPSHOT.width + gap) / (sum(0) + gap))));
+    const fitting = Math.max(1, Math.floor((SNAPSHOT.width + gap) / (sum(0) + gap)));
+    const abreast = Math.ceil(panels.length / Math.ceil(panels.length / fitting)); // four panels stand two and two, and not three and one
     const step = (SNAPSHOT.width + gap) / abreast, scale = (step - gap) / sum(0);
 
     pen.textAlign = 'center';
@@ -97,8 +98,9 @@ class Sheet {
 const textOf = selector => [...document.querySelectorAll(selector)].map(element => element.textContent.trim()).join(' ');
 
 function writeHeadline(sheet) {
-  sheet.paragraph(textOf('h1'), TEXT_STYLES.title);
-  sheet.paragraph(textOf('.outcome'), TEXT_STYLES.plain);
+  const title = textOf('h1'), sentences = [...document.querySelectorAll('.outcome')].map(sentence => sentence.textContent);
+  sheet.paragraph(title, TEXT_STYLES.title);
+  sheet.paragraph(sentences.filter(sentence => !title.includes(sentence)).join(' '), TEXT_STYLES.plain);
 }
 
 function fillSheet(sheet, timeline) {
