@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,7 +120,7 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 		page = textOf(t, filepath.Join(out, "sweep.html"))
 	}
 	ofPage := headlineOfPage(page)
-	if ofPage == withSchedulerNames.Replace(screen) {
+	if renamed := withSchedulerNames.Replace(screen); renamed != screen && slices.Equal(sortedWords(ofPage), sortedWords(renamed)) {
 		ofPage = screen
 	}
 	if remedy, isLeftOut := strings.CutPrefix(screen, ofPage); isLeftOut && strings.Contains(remedy, " --") { // a page names no flags
@@ -153,6 +154,11 @@ func markedHeadline(printed string) string {
 
 // withSchedulerNames words a sentence of a terminal as a page does.
 var withSchedulerNames = strings.NewReplacer("gang-topology", "Kueue with topology", "gang", "Kueue", "per-pod", "kube-scheduler")
+
+// sortedWords makes two sentences equal that list the same schedulers, each in the alphabetical order of its own names.
+func sortedWords(sentences string) []string {
+	return slices.Sorted(strings.FieldsSeq(strings.ReplaceAll(sentences, ". ", " ")))
+}
 
 // headlineOfPage returns the headline that the details of a page quote.
 func headlineOfPage(page string) string {
