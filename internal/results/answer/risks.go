@@ -130,7 +130,7 @@ func (s *summing) rankRisks(own []Risk) []Risk {
 	}
 
 	slices.SortStableFunc(risks, func(a, b Risk) int { return cmp.Compare(a.Rank, b.Rank) })
-	return lists.Map(lists.GroupBy(risks, func(r Risk) string { return r.Text }), func(same []Risk) Risk { return same[0] })
+	return lists.Map(lists.GroupBy(risks, func(r Risk) string { return r.Short }), func(same []Risk) Risk { return same[0] })
 }
 
 // isUnranked is false for a finding that an earlier step has in other words, or that is about a size which the answer does not name.
@@ -164,7 +164,7 @@ func (s *summing) riskOfNote(n notice.Note) Risk {
 	switch {
 	case n.Weight == notice.StopsAnswer:
 		r.Rank = StopRisk
-	case s.review.Networks != nil && isOfScheduler, isOfOtherRows && !n.InHeadline():
+	case s.isOfNetworks() && isOfScheduler, isOfOtherRows && !n.InHeadline():
 		r.Rank = OtherRowRisk
 	case n.Code == notice.FitsLoggedJobs && s.ruling.Nodes != nil:
 		r.Rank = ChanceRisk
@@ -235,7 +235,7 @@ func (s *summing) matchRisks() []Risk {
 
 // reservations returns the sentences that limit the headline, apart from those that a summary has in other words.
 func (s *summing) reservations() (sentences []string) {
-	if s.review.Networks != nil { // its summary has the whole headline in other words
+	if s.isOfNetworks() {
 		return nil
 	}
 	inOtherWords := []string{s.QuotaAction()}

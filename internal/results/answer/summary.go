@@ -72,7 +72,9 @@ func (a *Answer) Summary() Summary {
 		s.addRisks(&sum)
 	case s.ruling.Kind == Effect && a.Brief.Effect != nil:
 		sum = s.ofEffect()
-	case s.review.Networks != nil && s.decides() && !s.matchesPoorly():
+	case s.isOfNetworks() && a.Brief.Topology != nil:
+		sum = s.ofTopology()
+	case s.isOfNetworks():
 		sum = s.ofNetworks()
 	case s.isPlain() && a.Brief.Schedule.IsDecision():
 		sum = s.ofSchedule()
@@ -96,6 +98,11 @@ func (a *Answer) Summary() Summary {
 // decides reports whether the headline is the command's own decision, with no doubt before it.
 func (s *summing) decides() bool {
 	return s.Decides() && s.Lead() != OverloadLeads && !s.Brief.EffectLeads && s.headline[0].Role == Decision && s.headline[0].Code == ""
+}
+
+// isOfNetworks reports whether the summary has the answer of a sweep of uplinks in other words than the headline.
+func (s *summing) isOfNetworks() bool {
+	return s.review.Networks != nil && len(s.headline) > 0 && s.decides() && !s.matchesPoorly()
 }
 
 // isPlain reports whether the Ruling and the Review have all that the first sentence of the headline says.

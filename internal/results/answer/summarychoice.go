@@ -138,20 +138,13 @@ func (s *summing) ofNetworks() Summary {
 	}
 	sum := Summary{Title: s.title(title), Chart: BarChart{Heading: headingOf(n.Metric), Metric: n.Metric, Basis: Simulated, Bars: timed(s.networkBars())}}
 
-	why := []string{"Uplinks are the network links between racks, and 4:1 has a quarter as many as 1:1."}
+	why := []string{onUplinks}
 	if n.Worse != nil {
 		why = append(why, "Too few links slow the jobs that span racks.")
 	}
 	sum.add(WhyPoint, why...)
-	sum.add(CostPoint, "Fewer uplinks need fewer switches, whose prices are not counted here.")
-	var risks []Risk
-	if n.GuessesTraffic && !notice.List(s.Findings).Has(notice.GuessedModels) {
-		risks = risksOf(GraveRisk, notice.GuessedModels, everydayRisks[notice.GuessedModels])
-	}
-	if n.GuessesRoutes {
-		risks = append(risks, risksOf(GraveRisk, StatesNetwork, "The figures assume Ethernet, and may differ on InfiniBand.")...)
-	}
-	s.addRisks(&sum, risks...)
+	sum.add(CostPoint, onSwitches)
+	s.addNetworkRisks(&sum)
 
 	var first []string
 	switch {
@@ -166,6 +159,27 @@ func (s *summing) ofNetworks() Summary {
 	}
 	sum.add(FirstPoint, first...)
 	return sum
+}
+
+const (
+	onUplinks  = "Uplinks are the network links between racks, and 4:1 has a quarter as many as 1:1."
+	onSwitches = "Fewer uplinks need fewer switches, whose prices are not counted here."
+)
+
+// addNetworkRisks adds the guesses about the network, and says if most of the waiting has another cause.
+func (s *summing) addNetworkRisks(sum *Summary) {
+	var risks []Risk
+	if s.review.Networks.GuessesTraffic {
+		risks = risksOf(GraveRisk, notice.GuessedModels, everydayRisks[notice.GuessedModels])
+	}
+	if s.review.Networks.GuessesRoutes || s.Brief.Topology != nil && s.Brief.Topology.GuessesRoutes {
+		risks = append(risks, risksOf(GraveRisk, StatesNetwork, "The figures assume Ethernet, and may differ on InfiniBand.")...)
+	}
+	if check := s.Brief.Check; check != nil && check.Waiting != nil && check.Waiting.QuotaShare > 0.5 {
+		words := fmt.Sprintf("The larger problem is the teams' quotas, which caused %s of the waiting.", percent(check.Waiting.QuotaShare))
+		risks = append(risks, risksOf(GraveRisk, "", words)...)
+	}
+	s.addRisks(sum, risks...)
 }
 
 // effectBars have both sides for the team that gains most and for the team that loses most. All jobs together stand in for a missing one.

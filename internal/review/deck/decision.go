@@ -57,7 +57,7 @@ func (r Result) evidence() *Slide {
 
 // evidenceTitle gives the figures of the decision that a chart shows. If the rows have none, it is the first sentence of the headline.
 func (r Result) evidenceTitle(c *plots.Chart) string {
-	result, networks := r.Answer.Result(), r.Answer.Review().Networks
+	result, networks, topology := r.Answer.Result(), r.Answer.Review().Networks, r.Answer.Brief.Topology
 	m, advised := r.measure(result.Rows), answer.AdvisedRow(result.Rows, result.Ruling)
 	base := lists.Find(result.Rows, func(row *answer.Row) bool { return row.Kind == answer.WhatIfRow && !row.Advised })
 	base = cmp.Or(base, lists.Find(result.Rows, func(row *answer.Row) bool { return row.IsBase }))
@@ -68,10 +68,11 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 		return r.gainsTitle()
 	case r.causeLeads():
 		return waitingSentence(answer.WaitingParts(r.Answer.Brief.Check)[0])
+	case topology != nil:
+		quoted := topology.Quoted()
+		return twoSchedulers(topology.Metric, quoted[len(quoted)-1].Without, quoted[len(quoted)-1].With)
 	case networks != nil && networks.Softened != nil:
-		const format = "With %s, the %s is %s under %s, and %s under %s."
-		worse, softened := networks.Worse, networks.Softened
-		return fmt.Sprintf(format, worse.Name, metrics.Title(networks.Metric), tableprint.Rounded(worse.Seconds), worse.Scheduler, tableprint.Rounded(softened.Seconds), softened.Scheduler)
+		return twoSchedulers(networks.Metric, *networks.Worse, *networks.Softened)
 	case len(months) > 1 && *months[0].Nodes < *months[len(months)-1].Nodes:
 		first, last := months[0], months[len(months)-1]
 		return fmt.Sprintf("The cluster needs at least %s in %s, and %d in %s.", text.Count(*first.Nodes, "node"), monthOf(first), *last.Nodes, monthOf(last))
@@ -86,6 +87,12 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 		return headline[0]
 	}
 	return c.Finding()
+}
+
+// twoSchedulers words the delays of two schedulers on one network.
+func twoSchedulers(metric string, a, b answer.Network) string {
+	const format = "With %s, the %s is %s under %s, and %s under %s."
+	return fmt.Sprintf(format, a.Name, metrics.Title(metric), tableprint.Rounded(a.Seconds), a.Scheduler, tableprint.Rounded(b.Seconds), b.Scheduler)
 }
 
 // onRecentMiss is "" unless the last four weeks missed the target, which a figure of the whole period hides.

@@ -166,6 +166,9 @@ func (r briefing) addHeadline(b *answer.Brief) {
 		b.Ruling.BuyAfter = answer.AfterChanges
 	}
 	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
+	if first.choice != nil {
+		b.Topology = first.choice.words.Topology
+	}
 	var also []answer.Statement
 	onQuotas := r.onQuotas
 	if first.choice != nil && !first.choice.axes[0].IsPolicy() && onQuotas != nil {
