@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
@@ -74,6 +75,16 @@ func NamesModel(value string) bool {
 	return slices.ContainsFunc(wordsOf(value), func(word string) bool {
 		return strings.ContainsAny(word, "0123456789") && !detailPattern.MatchString(word)
 	})
+}
+
+// ShortModel returns the word that tells a GPU model from others, as H100 is of NVIDIA-H100-80GB-HBM3. It returns the whole name if
+// that has no such word, several, or only a number, and for a MIG slice.
+func ShortModel(model string) string {
+	words := lists.Filter(strings.FieldsFunc(model, func(r rune) bool { return r == '-' || r == '_' || r == ' ' }), NamesModel)
+	if len(words) != 1 || slices.Contains(wordsOf(model), "mig") || unicode.IsDigit(rune(words[0][0])) { // "2 3090 nodes" would be hard to read
+		return model
+	}
+	return words[0]
 }
 
 // wordsOf returns the words of a name that can tell one model from another, each in one spelling.

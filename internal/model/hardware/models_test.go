@@ -68,3 +68,14 @@ func TestNamesModel(t *testing.T) {
 		}
 	}
 }
+
+func TestShortModel(t *testing.T) {
+	for model, want := range map[string]string{
+		"NVIDIA-H100-80GB-HBM3": "H100", "NVIDIA-A100-SXM4-80GB": "A100", "NVIDIA-L40S": "L40S", "h100": "h100", "a100+t4": "a100+t4",
+		"NVIDIA-GeForce-RTX-3090": "NVIDIA-GeForce-RTX-3090", "NVIDIA-A100-SXM4-40GB-MIG-1g.5gb": "NVIDIA-A100-SXM4-40GB-MIG-1g.5gb", "big": "big",
+	} {
+		if got := ShortModel(model); got != want {
+			t.Errorf("ShortModel(%q) = %q, want %q", model, got, want)
+		}
+	}
+}

@@ -11,9 +11,9 @@
 //     leaves out. screen.go puts those in order for a terminal and a page alike, and slide.go for a slide. told.go keeps a
 //     long format from repeating the screen.
 //   - The tests of a decision: holds.go decides where each is reported, holdswords.go has their sentences, and holdstable.go their table.
-//     holdsworst.go finds the worst for a slide.
 //   - For a review: review.go has what a command adds for the slides. summary.go words the first slide from that, with
-//     summarybars.go, summarypoints.go, summarysize.go and summarychoice.go. steps.go says what to do when, and grounds.go what the answer rests on.
+//     summarybars.go, summarypoints.go, summarysize.go and summarychoice.go. risks.go ranks the risks for all slides.
+//     topology.go words at which uplinks topology pays. steps.go says what to do when, and grounds.go what the answer rests on.
 //   - Writers: terminal.go has the brief, long.go the long formats with the markup of text.go or markdown.go, result.go the
 //     key answer of every JSON, and rows.go its rows as CSV. Pages and slides are written in internal/review.
 //   - Words that several commands share: purchase.go, chance.go, size.go, change.go, whatif.go, found.go, loglines.go, models.go and tiers.go.

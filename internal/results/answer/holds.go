@@ -107,10 +107,16 @@ func (h Holds) headline() []Sentence {
 	return lists.Map(h.InHeadline(), func(t Held) Sentence { return Sentence{Role: Reservation, Text: h.Sentence(t), Code: t.Code} })
 }
 
+const notInEveryCase = "Not in every case. "
+
 // lines returns the texts under the label Holds. A terminal also says how to state the first fact on which the headline hangs.
 func (h Holds) lines(medium Medium) (lines []string) {
 	for _, t := range h.Tests {
-		if h.weightOf(t) == notice.MayChange {
+		switch {
+		case h.weightOf(t) != notice.MayChange:
+		case lines == nil && t.Outcome != metrics.Shifts: // the label would contradict the sentence
+			lines = append(lines, notInEveryCase+h.Sentence(t))
+		default:
 			lines = append(lines, h.Sentence(t))
 		}
 	}

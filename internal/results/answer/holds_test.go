@@ -43,7 +43,7 @@ func TestEachOutcomeHasItsPlace(t *testing.T) {
 	} {
 		a := testedAnswer(c.decision, notice.Findings{notice.Doubt(c.test.Code, "A general caveat.")}, c.test)
 		screen, sentence := a.Screen(Text), a.Holds().Sentence(a.Holds().Tests[0])
-		isInLine := slices.ContainsFunc(screen.Lines, func(l Line) bool { return l.Text == sentence })
+		isInLine := slices.ContainsFunc(screen.Lines, func(l Line) bool { return strings.HasSuffix(l.Text, sentence) })
 		wantsLine := c.want == notice.MayChange || c.test.Outcome == metrics.StillHolds
 		if len(a.Findings) != 1 || a.Findings[0].Weight != c.want || slices.Contains(screen.Headline, sentence) != (c.want == notice.MayReverse) || isInLine != wantsLine {
 			t.Errorf("%s, %+v: findings = %v, headline = %q, lines = %v, want the weight %v", c.decision, c.test, a.Findings, screen.Headline, screen.Lines, c.want)
@@ -133,5 +133,14 @@ func TestTheTestsBesideAScheduleNameTheirCluster(t *testing.T) {
 	h.LacksGrowth = true
 	if got := h.Legend(); len(got) != 1 || !strings.Contains(got[0], "20 nodes") {
 		t.Errorf("beside a schedule, the legend is %q, want a sentence on the 20 nodes", got)
+	}
+}
+
+func TestTheLineHoldsSaysSoIfItsFirstTestDoesNotHold(t *testing.T) {
+	for outcome, want := range map[metrics.HeldOutcome]bool{metrics.Needless: true, metrics.Shifts: false, metrics.StillHolds: false} {
+		h := Holds{Holds: metrics.Holds{Decision: metrics.PolicyChosen, Tests: []Held{{Clause: "with small pods", Outcome: outcome}}}}
+		if got := h.lines(Text); strings.HasPrefix(got[0], notInEveryCase) != want {
+			t.Errorf("%s: lines = %q, want the opening: %t", outcome, got, want)
+		}
 	}
 }

@@ -17,10 +17,11 @@ type Review struct {
 
 	// IsPlain says that the first sentence of the command's decision has no more than its Ruling, the Action and the Concerns. Only then
 	// does a summary put that decision into other words.
-	IsPlain  bool
-	Action   string   // the changes of the scheduler, as an imperative clause
-	Concerns []string // clauses on whom the decision concerns, such as "you run Slurm"
-	WhatIf   WhatIf   // that the decision rests on, if the stored sentences have it already
+	IsPlain    bool
+	Action     string   // the changes of the scheduler, as an imperative clause
+	Concerns   []string // clauses on whom the decision concerns, such as "you run Slurm"
+	WhatIf     WhatIf   // that the decision rests on, if the stored sentences have it already
+	MainWhatIf WhatIf   // the part of it that a title names
 
 	// Options are the rows that a summary draws, each named in everyday words. KeyRows chooses them.
 	Options []Row
@@ -36,6 +37,7 @@ type Review struct {
 
 	// These describe a purchase.
 	Purchase      string   // the nodes in words, unless they are like today's
+	ShortPurchase string   // likewise, for a title
 	SaferPurchase string   // likewise, with headroom
 	Mix           string   // the sentences on the nodes to own beside rented ones
 	Cost          *float64 // of the Purchase for 30 days; nil if only the whole bill is known
@@ -75,7 +77,7 @@ const mostBars = 4
 // KeyRows returns the few rows that a summary has room for: today's first, then the decided one, and then the alternatives to it.
 func KeyRows(rows []Row) []Row {
 	weight := func(row Row) int {
-		return slices.Index([]bool{row.IsBase, row.Kind == WhatIfRow, row.Advised, row.Kind == HeadroomRow, row.Kind == PurchaseRow, true}, true)
+		return slices.Index([]bool{row.IsBase, row.Kind == WhatIfRow, row.Advised, row.IsLikeToday, row.Kind == HeadroomRow, row.Kind == PurchaseRow, true}, true)
 	}
 	key := lists.Filter(rows, func(row Row) bool { return row.IsBase || row.Advised || !row.IsDetail && !row.isOtherScheduler() })
 	slices.SortStableFunc(key, func(a, b Row) int { return weight(a) - weight(b) })

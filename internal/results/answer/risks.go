@@ -93,7 +93,7 @@ func (s *summing) rankRisks(own []Risk) []Risk {
 	case months[0].IsOutgrown:
 		risks = append(risks, risksOf(StopRisk, notice.LaterJobsMiss, "The later jobs of the log already miss the target on the first size of the schedule.")...)
 	default:
-		own = append(own, risksOf(GraveRisk, StatedRates, "The growth is an assumption, and if demand grows faster, the schedule buys too few nodes.")...)
+		own = append(own, risksOf(GraveRisk, StatedRates, "If demand grows faster than assumed, or at today's peaks, the schedule buys too few nodes.")...)
 	}
 
 	// 2. The tests have tried the decision with other guesses.
@@ -123,7 +123,7 @@ func (s *summing) rankRisks(own []Risk) []Risk {
 		doubts = doubts.Without(notice.FitsLoggedJobs)
 	}
 	risks = append(risks, lists.Map(doubts, s.riskOfNote)...)
-	risks = append(risks, risksOf(GraveRisk, "", s.review.Requeues)...)
+	risks = append(risks, risksOf(GraveRisk, "", s.review.Requeues, s.OnGainBeyondLog())...)
 	inferred := lists.Find(s.Screen(Page).Lines, func(l *Line) bool { return l.Role == Inference })
 	if inferred != nil && slices.ContainsFunc(notice.List(s.Findings).Only(notice.ChangeInPlace), notice.Note.InHeadline) {
 		risks = append(risks, s.riskOfNote(notice.Warning(notice.ChangeInPlace, "%s That is only inferred from the log.", inferred.Text)))
@@ -184,6 +184,22 @@ func (s *summing) losers() []TeamChange {
 		return teams.with(Loses)
 	}
 	return nil
+}
+
+// OnGainBeyondLog warns if the team that gains most already waits no longer in the log than it would after the change. It may be "".
+func (a *Answer) OnGainBeyondLog() string {
+	b := a.Brief
+	if b.Check == nil || b.Teams == nil || b.Teams.IsOfWhatIf || b.Teams.with(Gains) == nil || a.WhatIfChanges() != nil || !a.Decides() {
+		return ""
+	}
+	team := b.Teams.with(Gains)[0]
+	recorded, isLogged := b.Check.P95ByTeam[team.Team]
+	before, after := team.Today.P95WaitSeconds, team.After.P95WaitSeconds
+	if !isLogged || before == nil || after == nil || !metrics.ClearlyLonger(*before, recorded) || metrics.ClearlyLonger(recorded, *after) {
+		return ""
+	}
+	const format = "The real gain may be smaller, because the wait of %s is only %s in the log, and not the simulated %s."
+	return fmt.Sprintf(format, metrics.TeamsInWords(team.Team), timeInWords(recorded), timeInWords(*before))
 }
 
 // onMisses words the first two of the Misses. It is "" without any, and if the headline does not decide on their size.

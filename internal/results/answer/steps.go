@@ -86,7 +86,7 @@ func (a *Answer) Steps(furtherNeeds ...Step) *Steps {
 	s.Steps = append(s.Steps, review.Needs...)
 
 	// A reader of the titles alone must not take these steps for today's cluster.
-	s.Title = WhatIf{Changes: a.WhatIfChanges()}.begin(Decision.OfClause(If(review.Concerns, s.Title)))[0].Text
+	s.Title = a.title(s.Title)
 	leading, _ := a.statements(Page)
 	words := Texts(Only(leading.Sentences, Premise))
 	if scope := a.Brief.Scope; scope.Trend.IsRising() && scope.Purchases == nil {

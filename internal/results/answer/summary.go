@@ -208,8 +208,13 @@ func (sum *Summary) says(sentence string) bool {
 func joined(sentences ...string) string { return strings.Join(SentencesOf(sentences...), " ") }
 
 // title makes a sentence of a clause, after the conditions of the decision.
-func (s *summing) title(clause string) string {
-	return WhatIf{Changes: s.WhatIfChanges()}.begin(Decision.OfClause(If(s.review.Concerns, clause)))[0].Text
+func (a *Answer) title(clause string) string {
+	review := a.Review()
+	whatIf := review.MainWhatIf
+	if whatIf.Changes == nil {
+		whatIf.Changes = a.WhatIfChanges()
+	}
+	return whatIf.begin(Decision.OfClause(If(review.Concerns, clause)))[0].Text
 }
 
 // WhatIfChanges has in words what sets the rows of an answer apart from today's cluster.

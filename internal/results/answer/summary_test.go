@@ -232,3 +232,19 @@ func TestAnAnswerWithoutACountOfNodesToBuyStillComesWithItsQuotas(t *testing.T) 
 		t.Errorf("the point First is %q, want %q", first, RaiseInProportion)
 	}
 }
+
+func TestATitleClaimsNoCutFromARivalIfARowIsLikeToday(t *testing.T) {
+	row := func(name string, hours float64) Row {
+		return Row{Name: name, Policy: name, Deciding: &Figure{Title: metrics.Title(metrics.JobDelay), Value: hours * 3600}}
+	}
+	for hasLikeToday, want := range map[bool]bool{false: true, true: false} {
+		s := purchaseOfFour(func(b *Brief, r *Review) {
+			rival, advised, level := row("per-pod", 4.3), row("volcano", 2.4), row("gang", 2.5)
+			rival.IsBase, rival.IsRival, advised.Advised, level.IsLikeToday = true, true, true, hasLikeToday
+			b.Ruling, r.Metric, r.Options = Ruling{Kind: Use, Policy: "volcano"}, "", []Row{rival, advised, level}
+		}).Summary()
+		if strings.Contains(s.Title, "4.3") != want {
+			t.Errorf("with a row like today: %t, the title is %q, want the rival's delay: %t", hasLikeToday, s.Title, want)
+		}
+	}
+}

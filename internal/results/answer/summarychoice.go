@@ -30,11 +30,19 @@ func (s *summing) ofChoice() Summary {
 		return s.ofHeadline()
 	}
 
+	likeToday := lists.Find(s.review.Options, func(row *Row) bool { return row.IsLikeToday })
 	switch gain := s.gain(); {
 	case s.matchesPoorly() || s.Lead() == CauseLeads:
 		action = "the simulation suggests that you " + action + ", but it misses the recorded waits"
 	case gain == "" && after.IsBase:
 		action += ", because no other scheduler is clearly better"
+	case before.IsRival && likeToday != nil: // that row is not clearly behind, or it would be the base
+		before = likeToday
+		if after.IsLikeToday {
+			action += ", which your cluster seems to run already"
+		} else {
+			action += ", although it is not clearly better than what your cluster seems to run"
+		}
 	case gain == "": // the headline has the reason
 		return s.ofHeadline()
 	case before.IsRival:
@@ -51,7 +59,7 @@ func (s *summing) ofChoice() Summary {
 	sum.add(WhyPoint, slices.Concat([]string{s.onHangs()}, why, []string{s.onSideEffect(before, after)})...)
 	if isOfSettings {
 		sum.add(CostPoint, s.onSettingsCost())
-	} else if !after.IsBase {
+	} else if !after.IsBase && !after.IsLikeToday {
 		sum.add(CostPoint, "It needs no new nodes. The work of changing the scheduler is not counted here.")
 	}
 

@@ -122,7 +122,7 @@ func (s *summing) ofSize() Summary {
 // sizeTitle is a clause with the action and what it brings. action has the changes of the scheduler, and may be "".
 func (s *summing) sizeTitle(action string) string {
 	toBuy := *s.ruling.NodesToBuy
-	purchase := "buy " + cmp.Or(s.review.Purchase, text.Count(toBuy, "node"))
+	purchase := "buy " + cmp.Or(s.review.ShortPurchase, text.Count(toBuy, "node"))
 	noNodes := "buy no nodes"
 	if s.review.MayFallShort {
 		noNodes = "buy no nodes yet"
@@ -141,7 +141,7 @@ func (s *summing) sizeTitle(action string) string {
 	case toBuy == 0 && s.isUnchecked(): // its figures would look more exact than they are
 		return fmt.Sprintf("%s, and %s. In a simulation, that is enough to meet the target", action, noNodes)
 	case toBuy == 0 && s.gain() != "" && s.review.Log != nil:
-		return fmt.Sprintf("%s, and %s. For the logged jobs, that would have cut %s", action, noNodes, s.gain())
+		return fmt.Sprintf("%s, and %s. That would have cut %s", action, noNodes, s.gain())
 	case toBuy == 0 && s.gain() != "":
 		return fmt.Sprintf("%s, and %s. In a simulation, that cuts %s", action, noNodes, s.gain())
 	case toBuy == 0:
@@ -154,10 +154,10 @@ func (s *summing) sizeTitle(action string) string {
 		purchase = action + ", and " + purchase
 	}
 	if chance := s.chance(true); chance != (Chance{}) {
-		return fmt.Sprintf("%s, for %s of %s", purchase, chance.asObject(), s.goal())
+		return fmt.Sprintf("%s. That gives %s of %s", purchase, chance.asObject(), s.goal())
 	}
 	if gain := s.gain(); gain != "" {
-		return fmt.Sprintf("%s, which would have cut %s", purchase, gain)
+		return fmt.Sprintf("%s. That would have cut %s", purchase, gain)
 	}
 	return purchase
 }
@@ -255,7 +255,7 @@ func (s *summing) ofSchedule() Summary {
 		purchase = fmt.Sprintf("buy %s in steps, %d of them by %s", text.Count(total, "node"), orders[0].nodes, schedule.dayOf(orders[0].by))
 	}
 	if chance != (Chance{}) {
-		purchase += fmt.Sprintf(", for %s of %s", chance.asObject(), s.goal())
+		purchase += fmt.Sprintf(". That gives %s of %s", chance.asObject(), s.goal())
 	}
 	if action != "" {
 		purchase = action + ", and " + purchase

@@ -9,11 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// Two delays differ only if they are further apart than both of these.
-const (
-	leastSeconds = 60
-	leastShare   = 0.1 // of the larger
-)
+const leastSeconds, leastShare = metrics.LeastSeconds, metrics.LeastShare
 
 // outrightShare is the excess of undone work, as a share of the submitted work, that loses outright.
 const outrightShare = 0.01

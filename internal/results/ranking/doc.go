@@ -28,7 +28,7 @@
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
 //     their notes. recommended.go finds the recommended row, recommendation.go words it, and
 //     morenodes.go sets more nodes against it, and nativegangs.go Kubernetes' own gangs.
-//   - What could change that advice: turningpoint.go has the uplinks from which topology pays.
+//   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and topology.go has them for a sweep.
 //     otherschedulers.go has the schedulers that the site does not run, and unfinished.go says
 //     when their runs may stop early.
 //   - The effect of a what-if: effect.go measures it, effectwords.go words it, and effectscope.go words that of an

@@ -66,7 +66,7 @@ func (s *Steps) TopologyGainsLittle() bool {
 	}
 	for _, delay := range []string{metrics.WorkDelay, metrics.JobDelay} {
 		before, after := s.All[at-1].Observations(delay), s.All[at].Observations(delay)
-		if before == nil || after == nil || ClearlyLonger(stats.Mean(before), stats.Mean(after)) {
+		if before == nil || after == nil || metrics.ClearlyLonger(stats.Mean(before), stats.Mean(after)) {
 			return false
 		}
 	}

@@ -94,11 +94,7 @@ func dashLegend(all []*Candidate) (legend []answer.Sentence) {
 		if exclusion, isRuledOut := f.exclusionAmong(all); isRuledOut {
 			words := exclusionSentences[exclusion]
 			fact := fmt.Sprintf("%s. The column %q therefore has only dashes.", words.clause, f.ShortHeading())
-			entry := answer.Sentence{Text: fact, Hint: ". " + words.remedy, Code: answer.RuledOut, Of: f.ID}
-			if f == Slowdown && comparesOnOneRack(all) { // a brief has this sentence without the column
-				entry.Of, entry.Short = "", words.clause+", so gangplan gives no slowdown."
-			}
-			legend = append(legend, entry)
+			legend = append(legend, answer.Sentence{Text: fact, Hint: ". " + words.remedy, Code: answer.RuledOut, Of: f.ID})
 		}
 	}
 	return legend

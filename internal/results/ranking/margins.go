@@ -54,9 +54,6 @@ func (c *Candidate) WaitsLong() bool {
 	return c.Amount("wait.p95_seconds") > target
 }
 
-// ClearlyLonger reports whether a time exceeds another by the margins of a tie. Both are in seconds.
-func ClearlyLonger(a, b float64) bool { return a-b > leastSeconds && a-b > leastShare*a }
-
 // DifferTwofold reports whether one of two delays, in seconds, is over twice the other, and they are FarApart.
 func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*min(a, b) }
 

@@ -14,36 +14,28 @@ import (
 // NeedlessIn returns what the reader of a table with some rows does not need. It spares the figures that the user has asked
 // for, or that a sentence quotes.
 func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
+	// 1. A figure that the input rules out has only dashes. A comparison of policies says under Assumed that it lacks the network.
 	var needless answer.Omission
-	if comparesOnOneRack(rows) && !slices.Contains(wanted, Slowdown) { // the legend says why the column is missing
-		needless.Columns = []answer.ColumnID{Slowdown.ID}
-	}
+	figures := lists.Filter(Figures(), func(f *Figure) bool {
+		_, isRuledOut := f.RuledOut(rows)
+		return isRuledOut && !slices.Contains(wanted, f)
+	})
+	needless.Columns = lists.Map(figures, func(f *Figure) answer.ColumnID { return f.ID })
 	if len(rows) == 0 || comparesPolicies(rows) {
 		return needless
-	}
-
-	// 1. A figure that the input rules out only matters to somebody who chooses a policy by it.
-	var figures []*Figure
-	for _, f := range Figures() {
-		_, isRuledOut := f.RuledOut(rows)
-		if isRuledOut && !slices.Contains(wanted, f) {
-			figures = append(figures, f)
-		}
 	}
 
 	// 2. A batch scheduler has no pods, so it holds no GPUs for them, and requeues only the jobs that something interrupts.
 	if rows[0].isBatch() {
 		needless.Codes = append(needless.Codes, onWholeNodePods)
 		if !slices.Contains(wanted, Idle) && !slices.Contains(wanted, Held) {
-			figures = append(figures, Held, Idle)
+			needless.Columns = append(needless.Columns, Held.ID, Idle.ID)
 		}
 		hasRequeues := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Amount(metrics.Requeues) > 0 })
 		if !hasRequeues && !slices.Contains(wanted, Requeues) {
-			figures = append(figures, Requeues)
+			needless.Columns = append(needless.Columns, Requeues.ID)
 		}
 	}
-
-	needless.Columns = lists.Map(figures, func(f *Figure) answer.ColumnID { return f.ID })
 
 	// 3. Whether the site packs already only matters beside a row that packs, as placement by topology does too.
 	if !slices.ContainsFunc(rows, (*Candidate).packs) {
@@ -54,12 +46,6 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 
 func comparesPolicies(rows []*Candidate) bool {
 	return len(lists.GroupBy(rows, (*Candidate).Label)) > 1
-}
-
-// comparesOnOneRack reports whether some rows have several policies, and no slowdown because the cluster has a single rack.
-func comparesOnOneRack(rows []*Candidate) bool {
-	exclusion, isRuledOut := Slowdown.exclusionAmong(rows)
-	return isRuledOut && exclusion == metrics.OneRack && comparesPolicies(rows)
 }
 
 // AdvisesPacking reports whether one of some notes tells the reader to try packing. A brief then says that pods may be packed already.

@@ -55,3 +55,16 @@ func TestAPolicyHasTheNameOfItsRow(t *testing.T) {
 		t.Errorf("names = %q, want kube-scheduler and Kueue among them", names)
 	}
 }
+
+func TestABriefHasNoColumnOfDashesAndSaysThatItLacksTheNetwork(t *testing.T) {
+	for _, excluded := range [][]metrics.Exclusion{nil, {metrics.NoFabric}} {
+		rows := []*Candidate{replayedRow("per-pod", 20), replayedRow("gang", 10)}
+		for _, row := range rows {
+			row.Runs[0].Setup = &metrics.Setup{Excluded: excluded}
+		}
+		want := excluded != nil
+		if columns, clauses := NeedlessIn(rows).Columns, AssumedOfLog(rows); slices.Contains(columns, Slowdown.ID) != want || (clauses != nil) != want {
+			t.Errorf("with the exclusions %v, the brief leaves out %q and assumes %q", excluded, columns, answer.Texts(clauses))
+		}
+	}
+}

@@ -19,6 +19,7 @@ const crossZoneGangs notice.Code = "cross-zone-gangs"
 // The codes of the clauses and statements that a brief may leave out.
 const (
 	onWholeNodePods   notice.Code = "on-whole-node-pods"
+	onLackOfNetwork   notice.Code = "on-lack-of-network"
 	onOperator        notice.Code = "on-operator"
 	onPoolFlavors     notice.Code = "on-pool-flavors"
 	onGrowingQuotas   notice.Code = "on-growing-quotas"
@@ -36,6 +37,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 		return lists.Distinct(clauses)
 	}
 
+	clauses = append(clauses, lackOfNetwork(rows)...)
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
 		isHashed := !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.setup().Flows == 0 })
@@ -46,6 +48,15 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
 	}
 	return lists.Distinct(clauses)
+}
+
+// lackOfNetwork has a clause if the network cannot set some policies apart. A brief then has no column of slowdowns.
+func lackOfNetwork(rows []*Candidate) []answer.Sentence {
+	exclusion, isRuledOut := Slowdown.exclusionAmong(rows)
+	if !isRuledOut || !comparesPolicies(rows) {
+		return nil
+	}
+	return answer.Coded(onLackOfNetwork, "the figures leave out the network. "+exclusionSentences[exclusion].clause)
 }
 
 // uplinksClause says what the ratio of the racks' uplinks means. If the network is a guess, its hint says how to state the real one.

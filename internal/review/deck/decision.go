@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
@@ -43,7 +44,7 @@ func (r Result) evidence() *Slide {
 	}
 	s := &Slide{Kind: EvidenceSlide, Title: r.evidenceTitle(c), Chart: c, Terms: r.termsOfEvidence(c), Foot: r.footOf(c)}
 	if changes := r.whatIf(); changes != nil && r.ruling().Kind != answer.Effect {
-		s.Words = "These figures are with " + text.Few(changes, 2) + "."
+		s.Words = "These figures are with " + text.Few(changes, 3) + "."
 	}
 	if table := r.Answer.Brief.Schedule; table.IsDecision() && len(table.Groups) == 2 && table.Groups[0].Chance != "" {
 		s.Words = plots.JoinSentences(s.Words, "Each percentage is the chance that a month meets the target on that many nodes.")
@@ -54,6 +55,9 @@ func (r Result) evidence() *Slide {
 	}
 	return s
 }
+
+// againstRival names the row that the advice is set against, since the site is not known to run it.
+const againstRival = "The recommended option has a %s of %s, against %s under %s."
 
 // evidenceTitle gives the figures of the decision that a chart shows. If the rows have none, it is the first sentence of the headline.
 func (r Result) evidenceTitle(c *plots.Chart) string {
@@ -80,6 +84,8 @@ func (r Result) evidenceTitle(c *plots.Chart) string {
 	case result.Ruling.IsTie || result.Ruling.IsMix() || result.Ruling.Kind == answer.Options || r.Answer.Review().HasOtherTargets:
 	case advised.IsBase && advised.Nodes > 0:
 		return fmt.Sprintf("On today's %s, the %s is %s over the whole period.", text.Count(advised.Nodes, "node"), m.title, m.text(*advised))
+	case !advised.IsBase && base.IsRival:
+		return fmt.Sprintf(againstRival, m.title, m.text(*advised), m.text(*base), ranking.SchedulerInWords(*base))
 	case !advised.IsBase && m.text(*advised) != m.text(*base):
 		return fmt.Sprintf("The recommended option has a %s of %s, instead of %s.", m.title, m.text(*advised), m.text(*base))
 	}

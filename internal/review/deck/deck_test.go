@@ -229,7 +229,7 @@ func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
 	for recorded, want := range map[float64]bool{50: true, 30000: false} {
 		r := withTeams(resultWithRows("plan", 2, "borrowing"), 2)
 		r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"team 0": recorded}}}
-		if got := r.onGainBeyondLog(); (got != "") != want {
+		if got := r.Answer.OnGainBeyondLog(); (got != "") != want {
 			t.Errorf("with %gs in the log, the slide says %q, want a doubt: %t", recorded, got, want)
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -35,7 +34,7 @@ func (r Result) gains() *Slide {
 
 	c := r.gainsChart()
 	s := &Slide{Kind: GainsSlide, Title: r.gainsTitle(), Chart: c, Terms: meaningsOf(p95Wait, jobDelay), Foot: r.footOf(c)}
-	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.onGainBeyondLog(), r.Answer.Review().Losses, r.Answer.Review().Requeues)
+	s.Words = plots.JoinSentences(r.onTeamsAboveTarget(), r.Answer.OnGainBeyondLog(), r.Answer.Review().Losses, r.Answer.Review().Requeues)
 	if r.teamsLackWhatIf() {
 		s.Words = plots.JoinSentences("The chart compares this option with today's cluster without the what-if, and not with the what-if alone.", s.Words)
 	}
@@ -235,20 +234,4 @@ func (r Result) onTeamsAboveTarget() string {
 	}
 	const format = "The target of %s covers all jobs together, and the p95 wait of %s stays above it."
 	return fmt.Sprintf(format, answer.TargetInWords(target), r.inWords(above))
-}
-
-// onGainBeyondLog warns if the team that gains most already waits no longer in the log than it would after the change. It may be "".
-func (r Result) onGainBeyondLog() string {
-	b, gaining := r.Answer.Brief, r.teamsThat(answer.Gains)
-	if b.Check == nil || gaining == nil || b.Teams.IsOfWhatIf || r.whatIf() != nil {
-		return ""
-	}
-	team := gaining[0]
-	recorded, isLogged := b.Check.P95ByTeam[team.Team]
-	before, after := team.Today.P95WaitSeconds, team.After.P95WaitSeconds
-	if !isLogged || before == nil || after == nil || !ranking.ClearlyLonger(*before, recorded) || ranking.ClearlyLonger(recorded, *after) {
-		return ""
-	}
-	const format = "The real gain may be smaller, because the p95 wait of %s is only %s in the log, and not the simulated %s."
-	return fmt.Sprintf(format, r.inWords(gaining[:1]), tableprint.Rounded(recorded), tableprint.Rounded(*before))
 }

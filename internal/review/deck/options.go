@@ -218,6 +218,8 @@ func (r Result) optionsTitle() string {
 		return fmt.Sprintf("No change is recommended. Over the whole period, the %s is %s.", m.title, m.text(*advised))
 	case base == nil || advised.IsBase || m.of(*base) == nil:
 		return fmt.Sprintf("With the recommended option, the %s is %s.", m.title, m.text(*advised))
+	case base.IsRival:
+		return fmt.Sprintf(againstRival, m.title, m.text(*advised), m.text(*base), ranking.SchedulerInWords(*base))
 	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes && buying.Nodes > base.Nodes:
 		purchase := text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes")
 		if buying.AddedCost != nil {

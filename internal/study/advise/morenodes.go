@@ -95,7 +95,7 @@ func (c *Choice) betterPurchase(added int) (*metrics.MoreNodes, *trial, error) {
 		if err != nil {
 			return nil, nil, err
 		}
-		if other != nil && ranking.ClearlyLonger(best.delays().WorkSeconds, other.replayed.delays().WorkSeconds) {
+		if other != nil && metrics.ClearlyLonger(best.delays().WorkSeconds, other.replayed.delays().WorkSeconds) {
 			more, best = &metrics.MoreNodes{Added: added, Kinds: words}, other.replayed
 		}
 	}

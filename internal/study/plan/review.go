@@ -26,7 +26,7 @@ func (p *Plan) review() answer.Review {
 		r.Burst, r.TodaysGPUs = p.LookBack.Burst, p.LookBack.GPUs
 	}
 	if p.WhatIf != nil {
-		r.WhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords)
+		r.WhatIf.Changes, r.MainWhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords), p.WhatIf.main()
 	}
 
 	if len(p.Changes) > 0 && (p.MakesChanges() || p.ChangedToday() != nil) {
@@ -43,11 +43,12 @@ func (p *Plan) review() answer.Review {
 		r.Chance = p.Odds.Of(p.After.Nodes)
 	}
 	if p.Choice != nil {
-		r.Purchase = p.Choice.Owned.Purchase()
+		r.Purchase, r.ShortPurchase = p.Choice.Owned.Purchase(), p.Choice.Owned.ShortPurchase()
 	}
 	toBuy, hasSaferSize := file.Or(p.Nodes.ToBuy, 0), p.After != nil && file.Or(p.Nodes.WithHeadroom, 0) > p.After.Nodes
 	if toBuy > 0 && !hasSaferSize && len(p.Warnings.Only(hiddenDemandCodes...)) > 0 {
-		r.Purchase = "about " + cmp.Or(r.Purchase, text.Count(toBuy, "node"))
+		nodes := text.Count(toBuy, "node")
+		r.Purchase, r.ShortPurchase = "about "+cmp.Or(r.Purchase, nodes), "about "+cmp.Or(r.ShortPurchase, nodes)
 	}
 	if p.Cost != nil && p.Mix == nil { // the cost of a mix is the whole bill
 		r.Cost = &p.Cost.Amount
@@ -64,6 +65,27 @@ func (p *Plan) review() answer.Review {
 		r.Mix = p.Mix.Step()
 	}
 	return r
+}
+
+// main words the changes that a title names. Beside another change, the network only describes the site, and is left to the appendix.
+func (w *WhatIf) main() []string {
+	main := lists.Filter(w.Changes, func(change string) bool {
+		path, _, _ := strings.Cut(change, "=")
+		return !strings.HasPrefix(path, "fabric")
+	})
+	if main == nil {
+		main = w.Changes
+	}
+	return lists.Map(main, file.InWords)
+}
+
+// name returns the main change if there is only one, and if it is short enough for the label of a row. Otherwise it returns "".
+func (w *WhatIf) name() string {
+	const mostLetters = 30
+	if main := w.main(); len(main) == 1 && len(main[0]) <= mostLetters {
+		return main[0]
+	}
+	return ""
 }
 
 // options returns today's cluster, the decided one, the safer one and the purchase that the changes spare. A plan that decides on no size
@@ -86,7 +108,7 @@ func (p *Plan) options() []answer.Row {
 	for i, row := range options {
 		switch {
 		case row.Kind == answer.WhatIfRow:
-			options[i].Name = "With the what-if, and nothing else"
+			options[i].Name = "With " + cmp.Or(p.WhatIf.name(), "the what-if") + ", and nothing else"
 		case row.IsBase:
 			options[i].Name = strings.TrimSuffix(text.Sentence(row.Name), ".")
 		case row.Kind == answer.PurchaseRow && p.MakesChanges():

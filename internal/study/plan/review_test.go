@@ -57,3 +57,16 @@ workload: {start: empty, jobs: [{id: a, count: 60, submitEvery: 8h, gpus: 8, dur
 		}
 	}
 }
+
+func TestTheNetworkOfAWhatIfStaysOutOfItsName(t *testing.T) {
+	const demand, fabric, uplinks = "scale.demand=1.3", "fabric=h100-roce", "fabric.levels.rack.oversubscription=2"
+	for want, changes := range map[string][]string{
+		"1.3 times the demand":  {fabric, demand, uplinks},
+		"the network h100-roce": {fabric},
+		"":                      {demand, "queues[llm].quota.gpu=8"},
+	} {
+		if got := (&WhatIf{Changes: changes}).name(); got != want {
+			t.Errorf("the changes %q have the name %q, want %q", changes, got, want)
+		}
+	}
+}

@@ -69,6 +69,9 @@ func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 // planMark ends the label of a decided cluster that lies on no curve.
 const planMark = " (the plan)"
 
+// addedMark begins the label of a row that has the what-if too.
+const addedMark = "+ "
+
 // A shownSize is a point with the reason for which the table has it.
 type shownSize struct {
 	Point
@@ -82,7 +85,7 @@ type shownSize struct {
 	declined   *Declined // nil unless it is that setup
 }
 
-// differences names all in which some nodes, with or without the changes, differ from today. It is "" for today's cluster.
+// differences names all in which some nodes, with or without the changes, differ from the cluster that the plan begins with. It may be "".
 func (p *Plan) differences(hasChanges bool, nodes int) string {
 	if hasChanges {
 		return p.labelOf(p.changesOfRows(), nodes)
@@ -92,11 +95,7 @@ func (p *Plan) differences(hasChanges bool, nodes int) string {
 
 // labelOf is differences for any changes.
 func (p *Plan) labelOf(changes []string, nodes int) string {
-	nouns := ranking.ChangeNouns(p.Input.Policy, changes)
-	if p.WhatIf != nil {
-		nouns = slices.Insert(nouns, 0, answer.BaseLabel(true))
-	}
-	return answer.SizeLabel(nouns, nodes-p.Nodes.Today)
+	return answer.SizeLabel(ranking.ChangeNouns(p.Input.Policy, changes), nodes-p.Nodes.Today)
 }
 
 // changesOfRows has the names of all changes that the rows with changes make.
@@ -159,7 +158,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	case p.ShowsRecord():
 		kind = answer.RecordedRow
 	case p.WhatIf != nil:
-		kind = answer.WhatIfRow
+		today, kind = cmp.Or(p.WhatIf.name(), today), answer.WhatIfRow
 	}
 	if point := p.AsIs.At(p.Nodes.Today); point != nil && point.CostPerHour != nil {
 		today += ", renting"
@@ -311,6 +310,9 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 		}
 		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
 		row.Kind, row.Labels = s.kind, []string{s.label}
+		if p.WhatIf != nil && s.kind != answer.WhatIfRow && s.label != sizes[0].label {
+			row.Labels[0] = addedMark + s.label
+		}
 		row.MeanDecides = s.Range == nil
 		row.IsDetail = p.MakesChanges() && s.Nodes < p.Nodes.Today && !s.isApart // a site that misses its target gives up no nodes
 		row.Policy, row.Held = p.Input.Policy, s.Held

@@ -153,6 +153,8 @@ func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
 		{new(3610.0), 7200, ""},
 		{new(10800.0), 7200, opening + "about 4.0h instead of the recorded 3.0h (in the replay, 2.0h instead of 60m)"},
 		{new(10800.0), 600, ""},
+		{new(21600.0), 3600, ""},
+		{new(360000.0), 7200, ""},
 	} {
 		// The first replay has another wait than the mean of all, which the table shows.
 		w := &WhatIf{changes: []string{"x=2"}, simulated: new(3000.0), recorded: c.recorded}

@@ -207,7 +207,7 @@ func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 }
 
 // CorrectedEffect is a clause that adds the p95 wait's rise in an effect to the recorded wait. It is "" unless today's replay
-// misses that wait, and the change does not shorten it. It is also "" if work no longer fits, since the users would then submit less.
+// misses that wait, and the change clearly lengthens it. It is also "" if work no longer fits, since the users would then submit less.
 // w may be nil.
 func (w *WhatIf) CorrectedEffect(e *ranking.Effect) string {
 	isOfRecordedCluster := w != nil && w.recorded != nil && len(w.advised) == 0 && !e.HasQuotasOfPools()
@@ -217,17 +217,12 @@ func (w *WhatIf) CorrectedEffect(e *ranking.Effect) string {
 
 	before := *e.Before.P95WaitSeconds
 	after := *e.After.P95WaitSeconds
-	if after < before || !ranking.FarApart(*w.recorded, before) {
+	wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
+	if !metrics.ClearlyLonger(after, before) || !ranking.FarApart(*w.recorded, before) || !ranking.FarApart(wait.Expected, *w.recorded) {
 		return ""
 	}
-
-	replayed := fmt.Sprintf("%s instead of %s", tableprint.Rounded(after), tableprint.Rounded(before))
-	if !ranking.FarApart(before, after) {
-		replayed = tableprint.Rounded(after) + ", about as today"
-	}
-	wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
-	return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s)",
-		ChangesInWords(w.changes), tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), replayed)
+	return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s instead of %s)",
+		ChangesInWords(w.changes), tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), tableprint.Rounded(after), tableprint.Rounded(before))
 }
 
 // ChangesInWords lists the first changes of a what-if for a sentence.

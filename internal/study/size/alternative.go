@@ -129,6 +129,24 @@ func (f *PolicyResult) AlternativeNotes() notice.List {
 	return lists.Map(f.Alternatives, func(a Alternative) notice.Note { return a.note(f.Today.Nodes) })
 }
 
+// ForPlan takes the weight off those of some notes that are only about a smaller cluster than today's, which a plan never recommends.
+func (f *PolicyResult) ForPlan(notes notice.List) notice.List {
+	if f.Today == nil || f.sufficient == nil || f.sufficient.Nodes() >= f.Today.Nodes {
+		return notes
+	}
+	return lists.Map(notes, func(n notice.Note) notice.Note {
+		a := f.alternative(n.Code)
+		if a != nil && a.buysNothing(f.Today.Nodes) || n.Code == notice.ExcessQuotas && f.Today.point.Seeds[0].excessQuotas == nil {
+			return n.Weighing(notice.Background)
+		}
+		return n
+	})
+}
+
+func (a *Alternative) buysNothing(today int) bool {
+	return a.Nodes != nil && max(*a.Nodes, a.InsteadOf) <= today
+}
+
 // note words the alternative for a site with some nodes.
 func (a *Alternative) note(today int) notice.Note {
 	var outcome string
@@ -146,7 +164,7 @@ func (a *Alternative) note(today int) notice.Note {
 	}
 
 	n := notice.Doubt(a.Code, "%s", strings.TrimSpace(fmt.Sprintf("%s If %s, %s.", a.finding, a.Premise, outcome)))
-	if buysNothing := a.Nodes != nil && max(*a.Nodes, a.InsteadOf) <= today; buysNothing {
+	if a.buysNothing(today) {
 		return n.Weighing(notice.MayChange)
 	}
 	return n

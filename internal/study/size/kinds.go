@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -64,6 +65,22 @@ func (lots Lots) Purchase() string {
 			return l.words(l.added()) + " like today's"
 		}
 		return l.words(l.added())
+	}))
+}
+
+// ShortPurchase is Purchase for a title. It counts the nodes of each GPU model together, and names no host.
+func (lots Lots) ShortPurchase() string {
+	bought := lots.Bought()
+	if lots.HasOffer() || slices.ContainsFunc(bought, func(l Lot) bool { return l.HasSlices }) {
+		return lots.Purchase()
+	}
+	shortModel := func(l Lot) string { return hardware.ShortModel(l.GPUModel) }
+	return text.List(lists.Map(lists.GroupBy(bought, shortModel), func(same []Lot) string {
+		nodes := lists.Sum(lists.Map(same, Lot.added))
+		if model := same[0].GPUModel; model == "" || model == topology.UnnamedModel {
+			return text.Count(nodes, "node")
+		}
+		return text.Count(nodes, shortModel(same[0])+" node")
 	}))
 }
 

@@ -16,7 +16,7 @@ func (a *Answer) review(b *answer.Brief) answer.Review {
 	r.HasOtherTargets, r.Headroom = len(targets) > 1, a.question.Headroom
 	for _, f := range a.Policies {
 		if f.Choice != nil && (len(a.Policies) == 1 || f.Policy == b.Ruling.Policy) {
-			r.Purchase, r.Mix = f.Choice.Owned.Purchase(), f.Mix.Step()
+			r.Purchase, r.ShortPurchase, r.Mix = f.Choice.Owned.Purchase(), f.Choice.Owned.ShortPurchase(), f.Mix.Step()
 		}
 	}
 	if len(targets) == 0 || !targets[0].BoundsTime() {

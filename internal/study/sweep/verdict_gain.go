@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // This file names a size by what it gains over today's, if there is no target.
@@ -44,7 +43,7 @@ func (sp *Space) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 	before, best := m.middle(today), slices.Min(lists.Map(eligible, m.middle))
 	check := sp.check()
 	limitKeepsWaits := check != nil && check.Waiting.IsAtUserLimit() && best > before/2 // a higher limit costs nothing, and may give more
-	if !ranking.ClearlyLonger(before, best) || limitKeepsWaits {
+	if !metrics.ClearlyLonger(before, best) || limitKeepsWaits {
 		return eligible[0]
 	}
 	hasMost := func(s *Setup) bool {
@@ -62,7 +61,7 @@ func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
 // says all.
 func (r *Review) nameByGain(today, named *Setup, sizes []*Setup) namedSize {
 	m, axes := r.sizeMeasure(), r.sizeAxes()
-	sparesNodes := named != sizes[len(sizes)-1] && ranking.ClearlyLonger(m.middle(today), m.middle(named))
+	sparesNodes := named != sizes[len(sizes)-1] && metrics.ClearlyLonger(m.middle(today), m.middle(named))
 	added, count := axes.added(today, named, "more ")
 	o := r.figures(today, named)
 

@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file words the sizes that meet a target with the recommended changes, and with other demands.
@@ -61,7 +61,7 @@ func (r judging) figuresWithChanges(named *Setup) []answer.Sentence {
 	m, today := r.sizeMeasure(), r.Chosen
 	o := m.outcome(named)
 	o.Basis, o.Where = answer.Estimated, "on "+r.sizeAxes().phrase(named)
-	falls := m.Values(today) != nil && ranking.ClearlyLonger(m.Mean(today), m.high(named))
+	falls := m.Values(today) != nil && metrics.ClearlyLonger(m.Mean(today), m.high(named))
 	if falls && o.Fault == "" && r.MarksToday(today, r.axes()...) && r.whatIf().Changes == nil {
 		o.Figures[0].Before = answer.Time(m.Mean(today))
 	}
