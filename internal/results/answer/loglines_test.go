@@ -71,7 +71,7 @@ func TestABriefHasTheWeeksOnlyIfTheyDifferMuch(t *testing.T) {
 	for lastHours, want := range map[float64]bool{2: false, 19: true} {
 		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{WeeklyP95Seconds: []*float64{new(3600.0), new(lastHours * 3600)}}}
 		a := &Answer{Brief: &Brief{Check: check}}
-		if inBrief, inTable := a.Screen(briefText).Has(Evidence), a.Screen(Text).Has(Evidence); inBrief != want || !inTable {
+		if inBrief, inTable := a.Screen(briefText).Lines != nil, a.Screen(Text).Lines != nil; inBrief != want || !inTable {
 			t.Errorf("1h to %gh: the brief has the weeks: %v, want %v; the table has them: %v, want true", lastHours, inBrief, want, inTable)
 		}
 	}

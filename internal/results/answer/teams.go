@@ -14,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// MostTeams is the number of teams that a brief and the opening of a page show.
+// MostTeams is the number of teams that a brief and a slide show.
 const MostTeams = 6
 
 // Teams says what a what-if, a recommendation or a purchase does to each team. Only a what-if shows it on its screen.
