@@ -27,7 +27,7 @@ type Summary struct {
 	Risks  []Risk // all of the answer, the weightiest first
 }
 
-// A Point is one or two sentences under a label.
+// A Point is a few sentences under a label.
 type Point struct {
 	Label PointLabel
 	Text  string

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -98,10 +99,12 @@ func (l layout) fit(s *Slide) (title, rest string) {
 // heightOf returns the points that a table takes with its first rows. pandoc gives all columns one width in PowerPoint, whatever the
 // dashes under the header say.
 func (l layout) heightOf(t *figure.Table, rows int) (points float64) {
-	const line, margins, marginLetters = 16.2, 7.2, 2
+	const line, margins, marginLetters = 16.2, 7.2, 3
 	width := max(1, l.tableLetters/len(t.Header)-marginLetters)
 	for _, row := range append([][]string{t.Header}, t.Rows[:rows]...) {
-		lines := lists.Map(row, func(cell string) int { return len(tableprint.Wrap(cell, width)) })
+		lines := lists.Map(row, func(cell string) int { // PowerPoint also breaks a word that is too long
+			return max(len(tableprint.Wrap(cell, width)), (utf8.RuneCountInString(cell)+width-1)/width)
+		})
 		points += margins + float64(line*float64(slices.Max(append(lines, 1))))
 	}
 	return points
