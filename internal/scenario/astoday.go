@@ -17,12 +17,11 @@ import (
 
 // The actions of events that change a cluster for good.
 const (
-	addAction      = "add"
-	retireAction   = "retire"
-	setQuotaAction = "setQuota"
+	addAction    = "add"
+	retireAction = "retire"
 )
 
-// A LastingEvent delivers nodes, retires them or sets a quota, once and for good.
+// A LastingEvent delivers nodes or retires them, once and for good.
 type LastingEvent struct {
 	file.Event
 	Position int   // among the events of the file
@@ -32,6 +31,7 @@ type LastingEvent struct {
 }
 
 // LastingEvents returns those after time 0 and up to some ns, the earliest first. Nodes that leave and come back have had an outage.
+// The rules of a Slurm site name all its nodes, so none of those can leave.
 func (s *Scenario) LastingEvents(until int64) (lasting []LastingEvent) {
 	unseen, c := stage.NewReport(&file.File{}), s.Config.Cluster
 	events, _ := eventsFromTimeZero(s.file.Events, s.Start, unseen) // the scenario has resolved, so they are valid
@@ -57,9 +57,9 @@ func (s *Scenario) LastingEvents(until int64) (lasting []LastingEvent) {
 		found := LastingEvent{Event: s.file.Events[i], Position: i, Time: int64(e.At), Count: len(nodes)}
 		found.GPUs = lists.Sum(lists.Map(nodes, func(node int32) int64 { return c.Nodes[node].Allocatable[topology.GPU] }))
 		switch {
-		case e.Do == setQuotaAction, e.Do == addAction && len(nodes) > 0 && len(delivered.absent) == absent+len(nodes):
+		case e.Do == addAction && len(nodes) > 0 && len(delivered.absent) == absent+len(nodes):
 			lasting = append(lasting, found)
-		case e.Do == retireAction && len(nodes) > 0 && !slices.ContainsFunc(order[k+1:], bringsBack):
+		case e.Do == retireAction && len(nodes) > 0 && !s.file.DescribesSlurm() && !slices.ContainsFunc(order[k+1:], bringsBack):
 			found.Count, found.GPUs = -found.Count, -found.GPUs
 			lasting = append(lasting, found)
 		}
@@ -67,31 +67,50 @@ func (s *Scenario) LastingEvents(until int64) (lasting []LastingEvent) {
 	return lasting
 }
 
-// withTodaysEvents returns a file whose lasting events have taken place by time 0. A delivery then needs no event.
+// withTodaysEvents returns a file without the events that have taken place by time 0. The cluster has their result.
 func withTodaysEvents(f *file.File, r *stage.Report) *file.File {
 	if f.AsToday == nil || f.AsToday.Events == nil {
 		return f
 	}
-
-	var first, others []file.Event
 	for k, i := range f.AsToday.Events {
-		if i < 0 || i >= len(f.Events) || !slices.Contains([]string{addAction, retireAction, setQuotaAction}, f.Events[i].Do) {
-			r.Fail(decode.At(file.AsTodayPath, "events", k), "%d: expected the position, from 0, of an event add, retire or setQuota; "+
+		if i < 0 || i >= len(f.Events) || f.Events[i].Do != addAction && f.Events[i].Do != retireAction {
+			r.Fail(decode.At(file.AsTodayPath, "events", k), "%d: expected the position, from 0, of an event add or retire; "+
 				"after a change of the events, remove %s", i, file.AsTodayPath)
-		} else if e := f.Events[i]; e.Do != addAction {
-			e.At, e.Drain = 0, 0
-			first = append(first, e)
-		}
-	}
-	for i, e := range f.Events {
-		if !slices.Contains(f.AsToday.Events, i) {
-			others = append(others, e)
 		}
 	}
 
 	today := *f
-	today.Events = slices.Concat(first, others)
+	today.Events = nil
+	for i, e := range f.Events {
+		if !slices.Contains(f.AsToday.Events, i) {
+			today.Events = append(today.Events, e)
+		}
+	}
 	return &today
+}
+
+// retiredNodes returns clusters.Growth.Retired for a file.
+func retiredNodes(f *file.File) func(*topology.Cluster) map[string]bool {
+	var retirements []file.Event
+	for i, e := range f.Events {
+		if e.Do == retireAction && f.AsToday != nil && slices.Contains(f.AsToday.Events, i) {
+			retirements = append(retirements, e)
+		}
+	}
+	if retirements == nil {
+		return nil
+	}
+
+	return func(c *topology.Cluster) map[string]bool {
+		unseen := stage.NewReport(&file.File{}) // the cluster as it was reports the errors of these events
+		find, retired := clusters.NewNodeFinder(clusters.NamesOf(c.Nodes)), map[string]bool{}
+		for i := range retirements {
+			for _, node := range eventNodes(decode.At("events"), &retirements[i], find, c, unseen) {
+				retired[c.Nodes[node].Name] = true
+			}
+		}
+		return retired
+	}
 }
 
 // pastOf returns the function that resolves a scenario with its dates, once. It is nil if the scenario has those already.

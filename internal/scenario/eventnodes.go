@@ -18,7 +18,7 @@ func selectsNodes(e *file.Event) bool { return e.Nodes != "" || e.Domain != "" |
 // remainingNodes is eventNodes for a cluster that scale.cluster may have cut. An event may name nodes of
 // the declared cluster that are gone, or of a pool without stock, and allCut reports that it has no others.
 func remainingNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, cluster *clusters.Cluster, r *stage.Report) (nodes []int32, allCut bool) {
-	if !cluster.Cut && cluster.Stocked == nil {
+	if !cluster.Cut && cluster.Stocked == nil && cluster.WithRetired == nil {
 		return eventNodes(p, e, find, cluster.Cluster, r), false
 	}
 	// The trials have reports of their own, whose errors nobody sees.
@@ -27,7 +27,7 @@ func remainingNodes(p decode.Path, e *file.Event, find clusters.NodeFinder, clus
 	if scaled.Errors.Len() == 0 {
 		return nodes, false
 	}
-	for _, larger := range []*topology.Cluster{cluster.Declared, cmp.Or(cluster.Stocked, cluster.Cluster)} {
+	for _, larger := range []*topology.Cluster{cmp.Or(cluster.WithRetired, cluster.Declared), cmp.Or(cluster.Stocked, cluster.Cluster)} {
 		trial := stage.NewReport(&file.File{})
 		named := eventNodes(p, e, clusters.NewNodeFinder(clusters.NamesOf(larger.Nodes)), larger, trial)
 		if trial.Errors.Len() > 0 {

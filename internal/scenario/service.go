@@ -58,12 +58,16 @@ func followNodes(c *sim.Config, queues quotas.Queues, r *stage.Report) {
 	}
 }
 
-// InService returns the nodes that are in service at time 0: neither spares, rented nor delivered later.
+// InService returns the nodes that are in service when the first job is submitted: neither spares, rented, retired nor delivered later.
 func InService(c *sim.Config) *hardware.Service {
+	var begin int64
+	if c.NumJobs() > 0 && slices.ContainsFunc(c.Actions, changesCapacity) {
+		begin = c.Job(0).Submit
+	}
 	service := hardware.NewService(c.Cluster, c.Spares)
 	for _, a := range c.Actions {
-		if a.Time == 0 && a.Do == sim.DoRetire {
-			service.Set(a.Node, false)
+		if a.Time <= begin && a.Node >= 0 && changesCapacity(a) {
+			service.Set(a.Node, a.Do == sim.DoAdd)
 		}
 	}
 	for _, pool := range rental.PoolsOf(c) {

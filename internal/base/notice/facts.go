@@ -61,7 +61,7 @@ const (
 	FactOverfilledQuotas  FactCode = "overfilled-quotas"  // its value has two mean waits, as in "37m to 5.0h"
 	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
 	FactAsToday           FactCode = "as-today"           // its value names the lasting changes during the log
-	FactKeptQuotas        FactCode = "kept-quotas"        // its value names the queues whose cuts stay at their dates
+	FactKeptQuotas        FactCode = "kept-quotas"        // its value names the changes of quotas that stay at their dates
 	FactSinceChange       FactCode = "since-change"       // gangplan has chosen the period; its value is the beginning, and its field the reason
 	FactRecentChange      FactCode = "recent-change"      // its value names a change after which the log is too short for such a period
 	FactLaterQuotas       FactCode = "later-quotas"       // its value names the quotas that began after the log
@@ -158,7 +158,7 @@ var factNotes = map[FactCode]Note{
 	FactOverfilledCluster: Warning(OverfilledQuotas,
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill it and raise the mean wait from "+value),
 	FactAsToday:     Warning(ChangedSite, value+". In these figures, every job has the quotas and nodes of today"),
-	FactKeptQuotas:  Warning(ChangedSite, "the earlier jobs of "+value+" keep the quota that they had, because demand fell when that quota was cut"),
+	FactKeptQuotas:  Warning(ChangedSite, value+". In these figures, the earlier jobs keep the quota that they had"),
 	FactSinceChange: Warning(ChangedSite, "the figures cover only the jobs since "+value+", because "+field),
 	FactRecentChange: Doubt("recent-change", "the coming jobs may differ from these, because "+value).
 		WithRemedy(". ", "Ask again when the log has twelve days after that change"),

@@ -137,11 +137,14 @@ type Shift struct {
 	standardError float64 // of the difference, if each job is a draw of its own
 }
 
-// ShiftAt takes the time in ns.
+// ShiftAt takes the time in ns. It leaves out any jobs from before the arrivals.
 func (a Arrivals) ShiftAt(at int64, jobs []Job) Shift {
 	var shift Shift
 	var variance float64
 	for _, j := range jobs {
+		if j.Submit < a.First {
+			continue
+		}
 		sum, span := &shift.Earlier, at-a.First
 		if j.Submit >= at {
 			sum, span = &shift.Recent, a.Last-at

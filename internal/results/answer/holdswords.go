@@ -91,7 +91,7 @@ func (h Holds) onSize(opening string, t Held) string {
 		return fmt.Sprintf("%s, the target takes %s instead of %d, so you need not buy any.", opening, text.Count(*t.Nodes, "node"), h.Nodes)
 	case t.Outcome == metrics.Needless:
 		return fmt.Sprintf("%s, you need to buy only %s, instead of %d.", opening, text.Count(*t.Nodes-h.TodaysNodes, "node"), h.Nodes-h.TodaysNodes)
-	case t.IsOverstated:
+	case t.IsOverstated && missesBound:
 		return fmt.Sprintf("%s, the replay misses the target, with a %s of %s. That wait is probably too high, because your users seem to fit "+
 			"their jobs to the free GPUs, and the jobs that gangplan adds for this test do not.", opening, title, wait)
 	case missesBound:

@@ -78,6 +78,12 @@ func (o *Opening) SpeakOfOutage(own, whole Ruling) {
 	o.addWholeLog(own, whole, "the whole log hides the long waits during the outage")
 }
 
+// SpeakOfCut says that the decision is for the jobs since a quota fell. The rulings are as in SpeakOfLastWeeks.
+func (o *Opening) SpeakOfCut(own, whole Ruling) {
+	o.insert(o.afterChances(), Reservation, fmt.Sprintf("%s %s, because only those jobs have today's quotas.", o.basis(), o.Scope.Period.JobsInWords()))
+	o.addWholeLog(own, whole, "the earlier jobs of the log had a higher quota")
+}
+
 // AddedInPeriod says what a period that gangplan has chosen does with the jobs that a what-if adds to the log.
 type AddedInPeriod struct {
 	Jobs    int    // in the whole what-if

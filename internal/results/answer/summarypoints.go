@@ -87,7 +87,7 @@ func (s *summing) onBillOfMix() string {
 func (s *summing) onWaiting() []string {
 	check := s.Brief.Check
 	parts := WaitingParts(check)
-	if parts == nil {
+	if parts == nil || check.OfPast { // a change of the cluster may have ended that cause
 		return nil
 	}
 

@@ -60,7 +60,8 @@ func (r Result) groundsOfSite() []answer.Ground {
 	}
 	withQuota := lists.Filter(r.LookBack.Months, func(row lookback.Row) bool { return row.QuotaGPUs != nil })
 	quotas := lists.Distinct(lists.Map(withQuota, func(row lookback.Row) string { return text.OneLine(row.Team) + " " + text.Trimmed(*row.QuotaGPUs, 1) }))
-	if len(quotas) > 1 && inferred.Quotas == "" {
+	hasChanged := notice.List(r.Answer.Findings).Has(notice.ChangedSite) // the months then have means of several quotas
+	if len(quotas) > 1 && inferred.Quotas == "" && !hasChanged {
 		grounds = append(grounds, answer.Ground{Subject: "Quotas", Value: "The teams have these GPUs: " + text.Few(quotas, mostTeams) + ".", Source: answer.FromUser})
 	}
 	if price := r.price(); price != "" {

@@ -116,7 +116,11 @@ func (r Result) match() *Slide {
 	if c == nil {
 		return nil
 	}
-	words := plots.JoinSentences("The closer the simulation of today's cluster comes to the log, the more you can trust its other figures.", r.onPeriod())
+	words := "The closer the simulation of today's cluster comes to the log, the more you can trust its other figures."
+	if r.Answer.Brief.Check.OfPast {
+		words = "This check simulates the cluster as it was during the log. The other slides have today's quotas and nodes."
+	}
+	words = plots.JoinSentences(words, r.onPeriod())
 	return &Slide{Kind: MatchSlide, Title: matchTitle(r.Answer.Brief.Check), Words: words, Chart: c, Terms: meaningsOf(p95Wait), Foot: r.footOf(c)}
 }
 

@@ -35,7 +35,7 @@ var WaitStatistics = []string{"mean", "p50", "p90", "p95", "p99", "max"}
 // dates of its lasting changes then serve only to check the replay against the log.
 type AsToday struct {
 	Queues []string `yaml:"queues" json:",omitzero"` // the queues that have their `quota` throughout, and not the `earlier` ones
-	Events []int    `yaml:"events" json:",omitzero"` // the positions, from 0, of the events add, retire and setQuota that take place at time 0
+	Events []int    `yaml:"events" json:",omitzero"` // the positions, from 0, of the events add and retire that have taken place by time 0
 }
 
 // AsTodayPath is that of File.AsToday.

@@ -39,6 +39,9 @@ type baseline struct {
 	Seeds      []uint64     `yaml:"seeds,required"`
 	Policies   []basePolicy `yaml:"policies,required"`
 
+	// AsToday says that the lasting changes of the scenario held from time 0 on. Otherwise they had their dates.
+	AsToday bool `yaml:"asToday,omitempty"`
+
 	Untested  map[string]string `yaml:"untested"`  // see Loaded
 	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none
 }
@@ -158,7 +161,7 @@ func (v value) text() string {
 
 func newBaseline(e *entry, version string) *baseline {
 	b := &baseline{APIVersion: file.APIVersion, Kind: baselineKind, Version: release(version),
-		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds, Untested: e.untested}
+		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds, Untested: e.untested, AsToday: e.scenario.HasOtherPast()}
 	b.Manifests = acceptManifests(e.manifests)
 	for i := range e.policies {
 		p := &e.policies[i]

@@ -84,6 +84,8 @@ func (e *entry) problem() string {
 	switch b := e.baseline; {
 	case b == nil:
 		return "there is no baseline"
+	case e.scenario.HasOtherPast() && !b.AsToday:
+		return "the baseline gave the earlier jobs the quotas or nodes of their own time, so nothing can be compared until you renew it without your change"
 	case e.hasOtherDemand() && !e.repeatsBaseline():
 		return "the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared"
 	case !e.hasSeedsOfBaseline():

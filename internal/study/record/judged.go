@@ -24,8 +24,12 @@ import (
 // decisions on made-up sites were wrong.
 const LeastAfterBreak = 12 * demand.Day
 
-// leastRise is the share of all demand from which a team's own rise makes a Break.
-const leastRise = 0.05
+// A rise of demand makes a Break within these bounds.
+const (
+	leastRise      = 0.05           // a team's own, as a share of all demand
+	leastAfterRise = 3 * demand.Day // the ns of jobs that follow it
+	shortRise      = 1.5            // the factor if those are under LeastAfterBreak, since working days have more jobs than the average day
+)
 
 // A Break is such a time.
 type Break struct {
@@ -34,6 +38,7 @@ type Break struct {
 	Because string // a clause
 
 	Change *LastingChange // nil unless the scenario dates its cause
+	IsRise bool           // of demand, which makes the earlier jobs too few however short the later time is
 }
 
 // Breaks returns those of a scenario with its whole log, the earliest first. changes are its LastingChanges.
@@ -44,19 +49,20 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 	jobs, uses := PeriodOf(was), recordedUsesOf(was, func(j *workloads.Job) bool { return j.Duration < workloads.MaxTime })
 	all := func() []demand.Step { return slices.Concat(slices.Collect(maps.Values(uses))...) }
 	add := func(at int64, cause *LastingChange, because string) {
+		isRise := cause != nil && cause.after > cause.before
 		const nearby = 2 * demand.Day // a stated date that is this near is the more exact one
 		switch {
 		case at <= jobs.First:
 		case cause != nil && at <= cause.Time && cause.Time <= at+nearby:
-			breaks = append(breaks, Break{cause.at, cause.Time, because, cause})
+			breaks = append(breaks, Break{cause.at, cause.Time, because, cause, isRise})
 		default:
 			at = nextMidnight(at, was.Start)
-			breaks = append(breaks, Break{file.MomentAt(at, was.Start), at, because, cause})
+			breaks = append(breaks, Break{file.MomentAt(at, was.Start), at, because, cause, isRise})
 		}
 	}
 	lastCutOf := func(queue string, today int64) (cut *LastingChange) {
 		for i, c := range changes {
-			if c.Queue == queue && c.before > today {
+			if c.Queue == queue && c.before > max(c.after, today) {
 				cut = &changes[i]
 			}
 		}
@@ -92,7 +98,8 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 
 	// 3. A team has filled its raised quota, or the jobs have filled delivered nodes, because they clearly ask for more since then.
 	for i, c := range changes {
-		if c.after <= c.before {
+		wasTakenBack := slices.ContainsFunc(changes[i+1:], func(later LastingChange) bool { return later.Queue == c.Queue && later.after < c.after })
+		if c.after <= c.before || wasTakenBack || c.Time+leastAfterRise > jobs.Last {
 			continue
 		}
 		steps, whose := uses[c.Queue], "the demand of "+text.OneLine(c.Queue)
@@ -105,7 +112,8 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 
 		own, others, backlogEnd := jobsAround(c, was)
 		shift := jobs.ShiftAt(c.Time, own)
-		if !shift.Rises() || !shift.IsClear() || shift.Rise() < leastRise*(shift.Recent+jobs.ShiftAt(c.Time, others).Recent) {
+		mayBeWeekdays := c.Time+LeastAfterBreak > jobs.Last && shift.Recent < shortRise*shift.Earlier
+		if !shift.Rises() || !shift.IsClear() || mayBeWeekdays || shift.Rise() < leastRise*(shift.Recent+jobs.ShiftAt(c.Time, others).Recent) {
 			continue
 		}
 		from := c.Time

@@ -24,10 +24,11 @@ import (
 // fewestJobsOfOutage give a p95 wait some meaning.
 const fewestJobsOfOutage = 100
 
-// A HardPeriod is the last four weeks after a rise of demand, or the days of an outage that the user asks about.
+// A HardPeriod is the last four weeks after a rise of demand, the days of an outage that the user asks about, or the few days since a cut.
 type HardPeriod struct {
 	file.Period
 	IsOfOutage bool
+	IsSinceCut bool // of a quota that has kept its date, so that the earlier jobs have more room than today
 	Added      answer.AddedInPeriod
 
 	followsOutage bool     // which has ended before it
@@ -62,11 +63,27 @@ func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardP
 	if period, hasOne := PeriodOfOutage(logged, e.Base); hasOne {
 		periods = append(periods, HardPeriod{Period: period, IsOfOutage: true})
 	}
+	if cut := lastKeptCut(e.Base, logged); cut != nil {
+		periods = append(periods, HardPeriod{Period: file.Period{From: &cut.at}, IsSinceCut: true})
+	}
 	for i := range periods {
 		periods[i].listedEntries = len(e.Base.Workload.Jobs)
 		periods[i].takeAddedJobs(e, logged)
 	}
 	return trend, periods, nil
+}
+
+// lastKeptCut returns the last cut that keeps its date in a file, or nil.
+func lastKeptCut(f *file.File, logged *scenario.Scenario) (cut *LastingChange) {
+	if !f.Facts.Has(notice.FactKeptQuotas) {
+		return nil
+	}
+	for _, c := range LastingChanges(logged) {
+		if c.KeepsDate {
+			cut = &c
+		}
+	}
+	return cut
 }
 
 // leavesPeriodOpen reports whether the user has not said which part of a log counts.

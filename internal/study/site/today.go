@@ -8,7 +8,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -40,12 +39,16 @@ func (s *Site) moveToToday(logged *study.Evaluator, varied []string) error {
 	if invalid != nil { // the command completes or refuses it
 		return nil
 	}
-	if asksMore := s.WhatIf != nil || varied != nil || s.Purchase != nil; !record.Exists(was) && !asksMore {
-		return nil // a plain run of a log without recorded waits replays the dates as they are written
+	changes := record.LastingChanges(was)
+	isPlainRun := s.Generated == nil && s.WhatIf == nil && varied == nil && s.Purchase == nil
+	if isPlainRun && !record.Exists(was) && changes != nil { // without recorded waits, such a scenario is replayed as it is written
+		kept := notice.Fact{Code: notice.FactKeptQuotas, Value: inWords(changes, was)}
+		return s.edit(func(f *file.File) (*file.File, error) {
+			return record.With(f, todayPairs(f, nil, notice.Facts{kept})...)
+		})
 	}
 
-	// 1. The jobs since the last break decide, if they cover twelve days. Otherwise all jobs do.
-	changes := record.LastingChanges(was)
+	// 1. The jobs since the last break decide, if they cover twelve days or follow a rise. Otherwise all jobs do.
 	breaks := record.Breaks(was, changes)
 	since, facts := s.lastBreak(was, breaks, varied)
 
@@ -56,22 +59,22 @@ func (s *Site) moveToToday(logged *study.Evaluator, varied []string) error {
 		if since.Change != nil && isOver(*since.Change) {
 			because = since.Change.Clause(was) + ", and " + because
 		}
-		facts = facts.With(notice.Fact{Code: notice.FactSinceChange, Field: because, Value: since.From.String()})
+		facts = notice.Facts{{Code: notice.FactSinceChange, Field: because, Value: since.From.String()}}.With(facts...)
 		changes = slices.DeleteFunc(changes, isOver)
 	}
 
 	// 3. The last state of every other change holds from time 0 on, unless the team has adapted to a cut, or the question is about the date.
-	var adapted []string
+	var adapted []record.LastingChange
 	for _, b := range breaks {
 		if b.Change != nil && b.Change.KeepsDate && (since == nil || b.Time > since.Time) {
-			adapted = append(adapted, b.Change.Queue)
+			adapted = append(adapted, *b.Change)
 		}
 	}
 	if adapted != nil {
-		facts = facts.With(notice.Fact{Code: notice.FactKeptQuotas, Value: text.List(lists.Map(adapted, text.OneLine))})
+		facts = facts.With(notice.Fact{Code: notice.FactKeptQuotas, Value: inWords(adapted, was) + ", and demand fell too"})
 	}
 	settled := lists.Filter(changes, func(c record.LastingChange) bool {
-		return !slices.Contains(adapted, c.Queue) && !s.asksAbout(c.Event, varied)
+		return !slices.ContainsFunc(adapted, func(cut record.LastingChange) bool { return cut.Queue == c.Queue }) && !s.asksAbout(c.Event, varied)
 	})
 	facts = factsOf(settled, was).With(facts...)
 	if len(facts) == 0 {
@@ -96,6 +99,10 @@ func AsToday(s *scenario.Scenario) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
+	f, err = record.WithEventsAsEarlierQuotas(study.EvaluatorOf(s).On(f))
+	if err != nil {
+		return nil, err
+	}
 	settled := &Site{Evaluator: study.EvaluatorOf(s).On(f)}
 	if err := settled.moveToToday(settled.Evaluator, nil); err != nil || settled.Base == s.Parsed() {
 		return s, err
@@ -108,15 +115,27 @@ func ForBaseline(s *scenario.Scenario) (*scenario.Scenario, error) {
 	if s.HasOtherPast() || !record.Exists(s) || s.Parsed().Workload.Trace == nil {
 		return s, nil
 	}
-	was, _, invalid := record.AsLogged(study.EvaluatorOf(s))
-	if invalid != nil {
-		return s, nil
+	f, err := record.WithEventsAsEarlierQuotas(study.EvaluatorOf(s))
+	if err != nil {
+		return nil, err
+	}
+	was := s
+	if f != s.Parsed() || record.ChangedDemand(f) != nil {
+		var invalid error
+		was, _, invalid = record.AsLogged(study.EvaluatorOf(s).On(f))
+		if invalid != nil {
+			return s, nil
+		}
 	}
 	changes := record.LastingChanges(was)
 	if changes == nil {
 		return s, nil
 	}
-	return record.ScenarioWith(s, todayPairs(s.Parsed(), changes, factsOf(changes, was))...)
+	f, err = record.With(f, todayPairs(f, changes, factsOf(changes, was))...)
+	if err != nil {
+		return nil, err
+	}
+	return s.WithFile(f)
 }
 
 const mostNamedChanges = 3
@@ -159,14 +178,11 @@ func todayPairs(f *file.File, changes []record.LastingChange, facts notice.Facts
 	return pairs
 }
 
-// asksAbout reports whether a what-if or an axis moves an event, or changes the quota that it sets. The event then keeps its time
+// asksAbout reports whether a what-if or an axis moves an event. The event then keeps its time
 // in every row, since the question would otherwise have no effect. e may be nil.
 func (s *Site) asksAbout(e *scenario.LastingEvent, varied []string) bool {
 	if e == nil {
 		return false
-	}
-	if e.Queue != "" && s.asksAboutQuota(e.Queue, varied) {
-		return true
 	}
 
 	isVaried := func(path string) bool {
@@ -196,10 +212,10 @@ func (s *Site) lastBreak(was *scenario.Scenario, breaks []record.Break, varied [
 
 		// Only the later jobs can meet another value of a quota that keeps its date, however few they are.
 		isAsked := keepsDate && s.asksAboutQuota(b.Change.Queue, varied) && b.Time <= last
-		if (isLongAgo || isAsked) && !s.asksAboutTimeBefore(b, was, varied) {
+		if (isLongAgo || isAsked || b.IsRise) && !s.asksAboutTimeBefore(b, was, varied) {
 			since = &b
 		}
-		if !isLongAgo && b.Change != nil && (isAsked || !keepsDate) {
+		if !isLongAgo && b.Change != nil {
 			recent = append(recent, *b.Change)
 		}
 	}

@@ -3,11 +3,14 @@ package site
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -67,7 +70,8 @@ func TestADecisionIsAboutTodaysCluster(t *testing.T) {
 		{"nothing changed", changingLog(stretch{40, 4, 2}), "a=16,b=8", nil, basis{0, false, 32, false}},
 		{"a raise", grew, raise, nil, basis{0, true, 32, false}},
 		{"a raise that the team has filled", filled, raise, nil, basis{20, false, 32, false}},
-		{"a raise that the team has just filled", changingLog(stretch{35, 2, 1}, stretch{5, 12, 2}), "a=8,a=16@35d,b=8", nil, basis{0, true, 32, true}},
+		{"a raise that the team has just filled", changingLog(stretch{35, 2, 1}, stretch{5, 12, 2}), "a=8,a=16@35d,b=8", nil, basis{35, false, 32, true}},
+		{"a raise that has ended", changingLog(stretch{20, 2, 1}, stretch{14, 12, 2}, stretch{6, 2, 1}), "a=8,a=16@20d,a=8@34d,b=8", nil, basis{0, false, 32, true}},
 		{"a raise for a team that grew within its old quota", changingLog(stretch{20, 2, 1}, stretch{20, 8, 1}), raise, nil, basis{0, true, 32, false}},
 		{"a cut", shrank, cut, nil, basis{20, false, 32, false}},
 		{"a cut without a date", shrank, "a=8,b=8", nil, basis{20, false, 32, false}},
@@ -77,13 +81,14 @@ func TestADecisionIsAboutTodaysCluster(t *testing.T) {
 		{"a cut and a later outage", shrank, cut, []string{"outage=1@25d+2d"}, basis{20, false, 32, false}},
 		{"a late cut", shrankLate, lateCut, nil, basis{0, true, 32, true}},
 		{"a late cut and another quota", shrankLate, lateCut, []string{otherQuota}, basis{0, true, 32, true}},
-		{"a late cut to which the team has adapted", adapted, lateCut, nil, basis{0, false, 32, false}},
+		{"a late cut to which the team has adapted", adapted, lateCut, nil, basis{0, false, 32, true}},
 		{"such a cut and another quota", adapted, lateCut, []string{otherQuota}, basis{35, false, 32, true}},
 		{"a delivery", grew, "none", []string{delivery}, basis{0, true, 32, false}},
 		{"a delivery in a stated period", grew, "none", []string{delivery, periodField + ".from=10d"}, basis{10, true, 32, false}},
 		{"a delivery with which demand rose", filled, "none", []string{delivery}, basis{20, true, 32, false}},
 		{"a delivery after the log", changingLog(stretch{40, 4, 1}), "none", []string{`events=[{at: 50d, do: add, nodes: "host-[1-3]"}]`}, basis{0, false, 8, false}},
 		{"a retirement", shrank, "none", []string{retirement}, basis{20, true, 8, false}},
+		{"a late retirement", shrankLate, "none", []string{`events=[{at: 35d, do: retire, nodes: "host-[1-3]"}]`}, basis{0, true, 8, true}},
 		{"nodes that left without a word", changingLog(stretch{20, 12, 6}, stretch{20, 12, 4}), "none", nil, basis{20, false, 32, false}},
 		{"nodes that have just left", changingLog(stretch{35, 12, 6}, stretch{5, 12, 4}), "none", nil, basis{0, false, 32, false}},
 		{"an outage", shrank, "none", []string{`events=[{at: 20d, do: cordon, nodes: "host-[1-3]", for: 20d}]`}, basis{0, false, 32, false}},
@@ -135,5 +140,50 @@ func TestABaselineHasTodaysQuotasAndAllJobs(t *testing.T) {
 	}
 	if len(s.Config.Calendar) != 0 || s.Cut() != nil {
 		t.Errorf("the calendar has %d entries and the period is %+v, want neither", len(s.Config.Calendar), s.Cut())
+	}
+}
+
+func TestRetiredNodesAreNoPartOfTodaysCluster(t *testing.T) {
+	const events = `events=[{at: 5d, do: cordon, nodes: host-3, for: 1d}, {at: 20d, do: retire, nodes: "host-[1-3]"}]`
+	s := settle(t.Context(), t, changingLog(stretch{20, 4, 2}, stretch{20, 4, 1}), Options{Policy: "backfill", Quotas: "none"}, events)
+	today, _, err := s.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	was := today.AsItWas()
+	inPeriod := scenario.InService(was.Config).Total()[topology.GPU] / topology.Milli
+	if today.Nodes() != 1 || was.Nodes() != 4 || inPeriod != 8 || record.Doubts(today) != nil {
+		t.Errorf("today has %d nodes and the doubts %v, and the past has %d nodes with %d GPUs in the period; want 1, none, 4 and 8",
+			today.Nodes(), record.Doubts(today), was.Nodes(), inPeriod)
+	}
+}
+
+func TestAnEventThatSetAQuotaDuringTheLogIsAnEarlierQuota(t *testing.T) {
+	const header = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: \"-\"}}\ninfer: false\n" +
+		"queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 8}}]\n"
+	for at, want := range map[string]int64{"20d": 8, "50d": 16} {
+		f, err := file.Parse("s.yaml", []byte(header+"events: [{at: "+at+", do: setQuota, queue: a, quota: {gpu: 8}}]"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		log := strings.NewReader(changingLog(stretch{20, 4, 2}, stretch{20, 4, 1}))
+		s, err := Settle(t.Context(), Options{Scenario: f, Changes: &quickstart.Changes{}, Stdin: log, Policy: "backfill"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, today := quotasOfA(t, s)
+		if fromDay := basisOf(t, s).fromDay; today != want || (fromDay == 20) != (want == 8) {
+			t.Errorf("after an event at %s, a has %d GPUs for the jobs from day %d on; want %d, and day 20 only after a cut", at, today, fromDay, want)
+		}
+	}
+}
+
+func TestAPurchaseAlsoServesTheFewDaysSinceACutThatKeepsItsDate(t *testing.T) {
+	for laterJobs, want := range map[int]int{2: 1, 8: 0} {
+		s := settle(t.Context(), t, changingLog(stretch{35, 8, 2}, stretch{5, laterJobs, 1}), Options{Policy: "backfill", Quotas: "a=16,a=8@35d,b=8"})
+		_, periods, err := record.HardPeriods(s.Evaluator, false)
+		if err != nil || len(periods) != want {
+			t.Errorf("with %d jobs a day since the cut, there are %d hard periods (%v), want %d", laterJobs, len(periods), err, want)
+		}
 	}
 }

@@ -83,7 +83,7 @@ func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, 
 
 	leading := whole
 	noteUnserved := func(period *record.HardPeriod) {
-		if period.IsOfOutage || trend.IsRising() {
+		if period.IsOfOutage || period.IsSinceCut || trend.IsRising() {
 			found.Notes.Add(UnservedNote(period))
 		}
 	}
@@ -124,6 +124,9 @@ func UnservedNote(period *record.HardPeriod) notice.Note {
 	if period.IsOfOutage {
 		n = notice.Doubt(UnservedPeriod, "The jobs that meet the outage may need more nodes than this")
 	}
+	if period.IsSinceCut {
+		n = notice.Doubt(UnservedPeriod, "The jobs since the last cut of a quota may miss the target on this size")
+	}
 	return n.WithRemedy("; ", "%s answers for those", period.Flags())
 }
 
@@ -140,6 +143,9 @@ func (p Periods) Word(o *answer.Opening, log *metrics.Log, own, whole answer.Rul
 	case p.Leading.IsOfOutage:
 		o.AddRise()
 		o.SpeakOfOutage(own, whole)
+	case p.Leading.IsSinceCut:
+		o.AddRise()
+		o.SpeakOfCut(own, whole)
 	default:
 		o.SpeakOfLastWeeks(own, whole)
 		if p.servesOutage && own.NodesToBuy != nil {

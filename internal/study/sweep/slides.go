@@ -134,8 +134,10 @@ func (r briefing) asOption(row answer.Row, s *Setup, m *Measure, isPurchase bool
 	if s == r.namedAsIs && r.sizeNeedsChanges() {
 		row.Kind = answer.PurchaseRow
 	}
+	check := file.Or(r.grid.Today, Today{}).Check
+	ofPast := check != nil && check.OfPast
 	switch {
-	case row.IsBase && m.IsReal:
+	case row.IsBase && m.IsReal && !ofPast:
 		row.Name, row.Kind = "Today, as recorded", answer.RecordedRow
 	case row.IsBase:
 		row.Name = "Today"
