@@ -40,7 +40,7 @@ type baseline struct {
 	Policies   []basePolicy `yaml:"policies,required"`
 
 	// AsToday says that the lasting changes of the scenario held from time 0 on. Otherwise they had their dates.
-	AsToday bool `yaml:"asToday,omitempty"`
+	AsToday bool `yaml:"asToday"`
 
 	Untested  map[string]string `yaml:"untested"`  // see Loaded
 	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none
@@ -214,6 +214,9 @@ func (b *baseline) write(subject string) []byte {
 	fmt.Fprintf(&w, "apiVersion: %s\nkind: %s\ngangplan: %s\n", b.APIVersion, b.Kind, quoted(b.Version))
 	fmt.Fprintf(&w, "scenario: %s\ndemand: %s\n", quoted(b.Hash), quoted(b.Demand))
 	fmt.Fprintf(&w, "seeds: %s\n", flow(b.Seeds, func(s uint64) string { return strconv.FormatUint(s, 10) }))
+	if b.AsToday {
+		fmt.Fprintf(&w, "asToday: true\n")
+	}
 	if len(b.Untested) > 0 {
 		fmt.Fprintf(&w, "untested:\n")
 	}
