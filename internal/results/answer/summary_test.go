@@ -248,3 +248,15 @@ func TestATitleClaimsNoCutFromARivalIfARowIsLikeToday(t *testing.T) {
 		}
 	}
 }
+
+func TestASummaryOfChangesAndAPurchaseSaysWhatTheChangesGiveAlone(t *testing.T) {
+	for kind, want := range map[Kind]bool{ChangeAndBuy: true, Buy: false} {
+		s := purchaseOfFour(func(b *Brief, r *Review) {
+			b.Ruling.Kind, b.Ruling.Changes, r.Action = kind, []string{"strategy"}, "let jobs pass"
+			b.Rows = []Row{{Kind: RecommendedRow, ExpectedWait: &Range{Low: 6 * 3600, High: 7 * 3600}}}
+		}).Summary()
+		if got := pointOf(s, WhyPoint); strings.Contains(got, timeInWords(7*3600)) != want {
+			t.Errorf("%s: why = %q, want the wait with the changes alone: %t", kind, got, want)
+		}
+	}
+}

@@ -83,7 +83,7 @@ func (s *summing) ofSize() Summary {
 	case s.buysNow(): // the title has the chance
 		onChance = busierMonth
 	default:
-		onChance = fmt.Sprintf("A future month may be busier, and has %s of meeting the target.", chance.asObject())
+		onChance = fmt.Sprintf("A future month has %s of meeting the target.", chance.asObject())
 	}
 	if r := s.ruling; r.HasSaferSize() {
 		onSafer = s.onSafer(r.SaferToBuy(), s.review.SaferCost, r.ChanceWithHeadroom)
@@ -184,6 +184,12 @@ func (s *summing) reasonsToBuy() []string {
 	}
 	if gain := s.gain(); gain != "" && s.ruling.Kind == Buy {
 		reasons = append(reasons, fmt.Sprintf("In the simulation, the purchase cuts %s.", gain))
+	}
+
+	// A reader may prefer to make the changes, and to put off the purchase.
+	alone := lists.Find(s.Brief.Rows, func(row *Row) bool { return row.Kind == RecommendedRow && !row.Advised })
+	if wait := s.figureOf(alone); wait != nil && s.ruling.Kind == ChangeAndBuy && s.metric != "" && !s.matchesPoorly() {
+		reasons = append(reasons, fmt.Sprintf("With the changes alone, the %s would be %s%s.", nounOf(s.metric), s.boundOf(alone), timeInWords(*wait)))
 	}
 	return reasons
 }

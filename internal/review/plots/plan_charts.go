@@ -188,7 +188,7 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	c.state(p.Shares())
 	c.setBasis("The waits are those of the log.")
 	c.explain(p.Shares())
-	if p.BacklogShare > 0 {
+	if p.BacklogShare >= 0.01 { // less would be 0% in every figure
 		c.remark("The backlog after outages counts as a lack of nodes.")
 	}
 	return c
