@@ -157,7 +157,7 @@ var factNotes = map[FactCode]Note{
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill the quotas and raise the mean wait from "+value),
 	FactOverfilledCluster: Warning(OverfilledQuotas,
 		"the replay starts on an empty cluster, because guessed earlier jobs would overfill it and raise the mean wait from "+value),
-	FactAsToday:     Warning(ChangedSite, value+". In these figures, every job has the quotas and nodes of today"),
+	FactAsToday:     Warning(ChangedSite, value+". For all jobs, the figures start from the cluster as it is today"),
 	FactKeptQuotas:  Warning(ChangedSite, value+". In these figures, the earlier jobs keep the quota that they had"),
 	FactSinceChange: Warning(ChangedSite, "the figures cover only the jobs since "+value+", because "+field),
 	FactRecentChange: Doubt("recent-change", "the coming jobs may differ from these, because "+value).

@@ -48,9 +48,9 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 	}
 	jobs, uses := PeriodOf(was), recordedUsesOf(was, func(j *workloads.Job) bool { return j.Duration < workloads.MaxTime })
 	all := func() []demand.Step { return slices.Concat(slices.Collect(maps.Values(uses))...) }
+	const nearby = 2 * demand.Day // a stated date that follows this soon is the more exact one
 	add := func(at int64, cause *LastingChange, because string) {
 		isRise := cause != nil && cause.after > cause.before
-		const nearby = 2 * demand.Day // a stated date that is this near is the more exact one
 		switch {
 		case at <= jobs.First:
 		case cause != nil && at <= cause.Time && cause.Time <= at+nearby:
@@ -92,7 +92,11 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 			continue
 		}
 		if excess := demand.ExcessOf(uses[q.Name], quota); excess.Above > leastExcess*excess.All {
-			add(excess.LastStart, lastCutOf(q.Name, quota), fmt.Sprintf("%s used more than today's quota of %s GPUs before then", text.OneLine(q.Name), gpusIn(quota)))
+			cut, because := lastCutOf(q.Name, quota), "teams submit less after a cut"
+			if cut == nil || cut.Time > excess.LastStart+nearby {
+				because = fmt.Sprintf("%s used more than today's quota of %s GPUs before then, and %s", text.OneLine(q.Name), gpusIn(quota), because)
+			}
+			add(excess.LastStart, cut, because)
 		}
 	}
 
@@ -120,7 +124,7 @@ func Breaks(was *scenario.Scenario, changes []LastingChange) (breaks []Break) {
 		if nextMidnight(backlogEnd, was.Start)+LeastAfterBreak <= jobs.Last { // today's cluster would not have that backlog
 			from = max(from, backlogEnd)
 		}
-		add(from, &changes[i], fmt.Sprintf("%s rose from a mean of %s GPUs to %s once it had more room", whose, text.Number(shift.Earlier, 0), text.Number(shift.Recent, 0)))
+		add(from, &changes[i], fmt.Sprintf("%s rose from a mean of %s GPUs to %s after that change", whose, text.Number(shift.Earlier, 0), text.Number(shift.Recent, 0)))
 	}
 
 	slices.SortStableFunc(breaks, func(a, b Break) int { return cmp.Compare(a.Time, b.Time) })
