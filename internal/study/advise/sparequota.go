@@ -63,14 +63,15 @@ func (a *Answer) spareQueues() (spare []spareQueue) {
 	}
 	waitOf := map[string]float64{} // of the queues with measured jobs
 	for _, g := range last.run.Groups {
-		if g.Kind == metrics.ByQueue {
-			waitOf[g.Name], _ = g.Metrics.Get("wait.mean_seconds")
+		// A run may have only the delays of its groups, which include the waits.
+		if wait := cmp.Or(g.Metrics.Known("wait.mean_seconds"), g.Metrics.Known(metrics.JobDelay)); g.Kind == metrics.ByQueue && wait != nil {
+			waitOf[g.Name] = *wait
 		}
 	}
 
 	for i, q := range c.Queues {
 		wait, hasJobs := waitOf[q.Name]
-		if hasJobs && workOf[q.Name] == 0 { // its jobs arrive at once, and so show no mean use
+		if hasJobs != (workOf[q.Name] > 0) { // its jobs arrive at once and so show no mean use, or the run lacks their waits
 			continue
 		}
 		quota := float64(quotas.GPUsOf(&c.Queues[i])) / topology.Milli
