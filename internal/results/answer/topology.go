@@ -3,6 +3,8 @@ package answer
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -17,11 +19,11 @@ type Topology struct {
 	GuessesRoutes bool
 }
 
-// A TopologyRatio sets the best scheduler with topology against the best scheduler without it.
+// A TopologyRatio sets Kueue with topology against the best Kueue without it.
 type TopologyRatio struct {
 	Ratio         string // as "4:1"
 	With, Without Network
-	Pays          bool // every scheduler without topology is clearly behind
+	Pays          bool // every Kueue without topology is clearly behind
 }
 
 // Listed names the ratios at which topology pays, or else the others.
@@ -43,6 +45,23 @@ func (t *Topology) Verdict() string {
 		return fmt.Sprintf("topology pays with all tested uplinks from %s to %s", widest, narrowest)
 	}
 	return fmt.Sprintf("topology pays from %s uplinks on", t.Ratios[first].Ratio)
+}
+
+// Gap is a clause on the ratios that the sweep skips just before topology begins to pay. It is "" if that step at most doubles the ratio.
+func (t *Topology) Gap() string {
+	first := slices.IndexFunc(t.Ratios, func(r TopologyRatio) bool { return r.Pays })
+	if first < 1 {
+		return ""
+	}
+	number := func(r TopologyRatio) float64 {
+		value, _ := strconv.ParseFloat(strings.TrimSuffix(r.Ratio, ":1"), 64) // gangplan has written it
+		return value
+	}
+	before, paying := t.Ratios[first-1], t.Ratios[first]
+	if number(paying) <= 2*number(before) {
+		return ""
+	}
+	return fmt.Sprintf("topology may also pay between %s and %s, which the sweep has not tested", before.Ratio, paying.Ratio)
 }
 
 // Quoted returns the first and the last ratio at which topology pays, which may be one. If it never pays, that is the last ratio.
@@ -79,9 +98,12 @@ func (s *summing) ofTopology() Summary {
 		sum.Title = joined(sum.Title, gain(quoted[0]))
 		why = joined(append([]string{why}, lists.Map(quoted[1:], gain)...)...)
 	}
+	if gap := t.Gap(); gap != "" {
+		why = joined(why, text.Sentence(gap))
+	}
 	sum.add(WhyPoint, onUplinks, why)
 	sum.add(CostPoint, onSwitches, "Topology is a change of the scheduler that is hard to undo.")
 	s.addNetworkRisks(&sum)
-	sum.add(FirstPoint, "Find out the ratio of your uplinks.", t.Advice)
+	sum.add(FirstPoint, "Compare these ratios with the ratio of your own uplinks.", t.Advice)
 	return sum
 }

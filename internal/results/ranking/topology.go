@@ -12,15 +12,15 @@ import (
 
 // This file has the headline of a sweep of policies and uplinks, which asks from which ratio topology pays.
 
-// A topologyPair has the best row with topology and the best row without it, at one point.
+// A topologyPair has Kueue's best row with topology and its best row without, at one point.
 type topologyPair struct {
 	point         *judgedPoint
 	with, without *Candidate
 	pays          bool
 }
 
-// topologyPairs has the widest uplinks first. It is nil unless the points differ only in that ratio, and the rows are policies with and
-// without topology. It is also nil if the delays of a pair would hide work that stays undone.
+// topologyPairs has the widest uplinks first. It is nil unless the points differ only in that ratio, and the rows have Kueue with and
+// without topology. Any other scheduler differs in more than that. It is also nil if the delays of a pair would hide work that stays undone.
 //
 // A guessed network does not keep topology from paying here, as it keeps topology from leading. The headline names that guess instead.
 func (c *Contest) topologyPairs() (pairs []topologyPair) {
@@ -29,7 +29,7 @@ func (c *Contest) topologyPairs() (pairs []topologyPair) {
 	}
 	for _, p := range slices.SortedFunc(slices.Values(c.points), func(a, b *judgedPoint) int { return a.Place[0] - b.Place[0] }) {
 		fair := lists.Filter(p.Rows, func(row *Candidate) bool {
-			return !row.hasLooserRules(p.Rows) && !slices.Contains(p.Faulty, row.Runs[0])
+			return row.isKueue() && !row.hasLooserRules(p.Rows) && !slices.Contains(p.Faulty, row.Runs[0])
 		})
 		fair = lists.Filter(fair, func(row *Candidate) bool { return !slices.ContainsFunc(fair, row.leavesMoreUndoneThan) })
 		with, without := lists.Filter(fair, (*Candidate).usesTopology), lists.Filter(fair, func(row *Candidate) bool { return !row.usesTopology() })
@@ -66,6 +66,10 @@ func (w *headlineWriter) onTopology(opening string, pairs []topologyPair) {
 	}
 	if t.Listed(true) != "" && t.Listed(false) != "" {
 		w.say(fmt.Sprintf("at %s uplinks, topology is not clearly better", t.Listed(false)))
+	}
+
+	if gap := t.Gap(); gap != "" {
+		w.say(gap)
 	}
 
 	// 2. The recommended row is that of the whole contest, at today's ratio or else at the first.

@@ -46,6 +46,25 @@ func TestASweepOfUplinksSaysWhereTopologyPays(t *testing.T) {
 	}
 }
 
+func TestTopologyGetsNoCreditForAnotherScheduler(t *testing.T) {
+	c := contestOfUplinks(TopologyPolicy, 140, 160)
+	for _, p := range c.points {
+		p.Rows[0].Runs[0].Policy = "per-pod"
+	}
+	if words := c.Headline().Words("", nil); words.Topology != nil {
+		t.Errorf("the headline is %q, want a choice of a policy", words.String())
+	}
+}
+
+func TestTheRatiosThatASweepSkipsAreNamed(t *testing.T) {
+	for paying, want := range map[string]bool{"4:1": false, "8:1": true} {
+		topology := answer.Topology{Ratios: []answer.TopologyRatio{{Ratio: "2:1"}, {Ratio: paying, Pays: true}}}
+		if got := topology.Gap(); (got != "") != want {
+			t.Errorf("from 2:1 to %s, the gap is %q, want one: %t", paying, got, want)
+		}
+	}
+}
+
 func TestASweepOfUplinksWithoutTopologyChoosesAPolicy(t *testing.T) {
 	if words := contestOfUplinks("volcano", 100, 200).Headline().Words("", nil); words.Topology != nil {
 		t.Errorf("the headline is %q, want a choice of a policy", words.String())
