@@ -160,7 +160,10 @@ func (s *summing) riskOfNote(n notice.Note) Risk {
 
 	isOfOtherRows := s.ruling.Policy != "" && len(n.Policies) > 0 && !slices.Contains(n.Policies, s.ruling.Policy)
 	isOfScheduler := len(n.Policies) > 0 || slices.Contains([]notice.Code{notice.GroupsLose, notice.MayPack, notice.LongHold}, n.Code)
-	isInAnotherPoint := n.Code == notice.GroupsLose && s.losers() != nil || n.Code == notice.UndoneWork && s.Brief.Effect != nil && s.Brief.Effect.DropsWork
+	isInAnotherPoint := n.Code == notice.GroupsLose && s.losers() != nil
+	if n.Code == notice.UndoneWork && s.Brief.Effect != nil && s.Brief.Effect.DropsWork { // another point counts those jobs
+		r.Short = "The waits leave out the unfinished jobs."
+	}
 	switch {
 	case n.Weight == notice.StopsAnswer:
 		r.Rank = StopRisk

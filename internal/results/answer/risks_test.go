@@ -90,7 +90,7 @@ func TestAWhatIfSaysOnceThatJobsNeverFinish(t *testing.T) {
 		b.Sentences = append(b.Sentences, Sentence{Role: Reservation, Code: OnStrandedJobs, Text: "30 jobs."}, Sentence{Role: Figures, Code: OnChangedTeam, Text: "30 jobs."})
 	})
 	a.Findings = notice.Findings{notice.Doubt(notice.UndoneWork, "30 jobs never finish.")}
-	if points := a.Summary().Points; len(points) != 1 || points[0].Label != LosesPoint {
-		t.Errorf("points = %q, want only the team that loses", points)
+	if points := a.Summary().Points; len(points) != 2 || points[0].Label != LosesPoint || strings.Contains(points[1].Text, "30") {
+		t.Errorf("points = %q, want the team that loses, and a risk that does not count its jobs again", points)
 	}
 }

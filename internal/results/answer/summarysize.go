@@ -147,7 +147,7 @@ func (s *summing) sizeTitle(action string) string {
 	case toBuy == 0:
 		return action + ", and " + noNodes
 	case s.ruling.BuyAfter == AfterChanges:
-		return fmt.Sprintf("first %s, and %s only if jobs then still wait too long", cmp.Or(action, s.review.Action, "change the scheduler's settings"), purchase)
+		return fmt.Sprintf("first %s. %s only if jobs then still wait too long", cmp.Or(action, s.review.Action, "change the scheduler's settings"), capital(purchase))
 	}
 
 	if action != "" {

@@ -109,7 +109,7 @@ func (all Review) Story() []*Slide {
 
 	for _, r := range all[1:] {
 		c := r.FirstChart()
-		isDrawn := func(s *Slide) bool { return s.Chart != nil && s.Chart.DrawsSameAs(c) }
+		isDrawn := func(s *Slide) bool { return s.Chart != nil && s.Chart.DrawsSameAs(c) && lead.differenceOf(r) == "" }
 		if c != nil && !slices.ContainsFunc(slides, isDrawn) { // its title names its question, so that the deck has one decision
 			words := plots.JoinSentences("This chart is from "+r.Folder+".", lead.differenceOf(r))
 			slides = append(slides, &Slide{Kind: FurtherSlide, Title: c.Title, Words: words, Chart: c, Foot: r.footOf(c)})

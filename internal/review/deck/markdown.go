@@ -89,11 +89,16 @@ var headings = map[Kind]string{AnswerSlide: "The answer", OptionsSlide: "The opt
 func (l layout) fit(s *Slide) (title, rest string) {
 	sentences := answer.SentencesOf(s.Title)
 	for shown := len(sentences); shown > 0; shown-- {
-		if title := strings.Join(sentences[:shown], " "); len(tableprint.Wrap(title, l.titleLetters)) <= l.titleLines {
+		if title := strings.Join(sentences[:shown], " "); linesOf(title, l.titleLetters) <= l.titleLines {
 			return title, strings.Join(sentences[shown:], " ")
 		}
 	}
 	return cmp.Or(headings[s.Kind], "The figures"), s.Title
+}
+
+// linesOf returns the lines that some words take in PowerPoint, which also breaks a word that is wider than a line.
+func linesOf(words string, width int) int {
+	return lists.Sum(lists.Map(tableprint.Wrap(words, width), func(line string) int { return max(1, (utf8.RuneCountInString(line)+width-1)/width) }))
 }
 
 // heightOf returns the points that a table takes with its first rows. pandoc gives all columns one width in PowerPoint, whatever the
@@ -102,9 +107,7 @@ func (l layout) heightOf(t *figure.Table, rows int) (points float64) {
 	const line, margins, marginLetters = 16.2, 7.2, 3
 	width := max(1, l.tableLetters/len(t.Header)-marginLetters)
 	for _, row := range append([][]string{t.Header}, t.Rows[:rows]...) {
-		lines := lists.Map(row, func(cell string) int { // PowerPoint also breaks a word that is too long
-			return max(len(tableprint.Wrap(cell, width)), (utf8.RuneCountInString(cell)+width-1)/width)
-		})
+		lines := lists.Map(row, func(cell string) int { return linesOf(cell, width) })
 		points += margins + float64(line*float64(slices.Max(append(lines, 1))))
 	}
 	return points
