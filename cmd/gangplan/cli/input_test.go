@@ -162,7 +162,7 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 				t.Errorf("plan%s: %s is %s beside a what-if, want %s", given, path, got, want)
 			}
 		}
-		expectCommand(t, "plan"+given+change, exitOK, "\nwhat-if ")
+		expectCommand(t, "plan"+given+change, exitOK, "\na quota of 16 GPUs for b ")
 		expectCommand(t, "run"+given+change+" -o brief", exitOK, "\ntoday ")
 		const ofToday = "These figures include a quota of 16 GPUs for b. Without that, the p95 wait is"
 		for _, command := range []string{"advise", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
