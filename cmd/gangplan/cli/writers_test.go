@@ -103,7 +103,7 @@ func pageWithSlides(t *testing.T, slides []*deck.Slide, folders ...string) strin
 
 	story := lists.Filter(slides, func(s *deck.Slide) bool { return !s.Kind.IsOfAppendix() })
 	if want := lists.Map(story, func(s *deck.Slide) string { return s.Title }); !slices.Equal(got, want) {
-		t.Errorf("the page of %s has the headings %q, want those of its slides, %q", folders, got, want)
+		t.Errorf("the page of %s has the headings %q, want the titles of its slides, %q", folders, got, want)
 	}
 	return page
 }

@@ -84,7 +84,7 @@ func (s *summing) addRisks(sum *Summary, own ...Risk) {
 	sum.add(RiskPoint, joined(append(weighty, chances...)...))
 }
 
-// rankRisks gathers the risks. Those of one rank keep the order of these steps.
+// rankRisks gathers the risks. Risks of the same rank keep the order of these steps.
 func (s *summing) rankRisks(own []Risk) []Risk {
 	// 1. Some findings leave no answer. So do the later jobs of a log that have outgrown its schedule.
 	risks := lists.Map(s.stops(), s.riskOfNote)
@@ -181,7 +181,7 @@ func (s *summing) riskOfNote(n notice.Note) Risk {
 	return r
 }
 
-// losers returns the teams that clearly lose by the decision. Those of a what-if have a point of their own.
+// losers returns the teams that clearly lose by the decision. The losers of a what-if have a point of their own.
 func (s *summing) losers() []TeamChange {
 	if teams := s.Brief.Teams; teams != nil && !teams.IsOfWhatIf && !s.matchesPoorly() {
 		return teams.with(Loses)
@@ -215,7 +215,7 @@ func (s *summing) onMisses() string {
 	m := misses[0]
 	words := fmt.Sprintf("The %s have %s of the work, and some of them never start.", m.Jobs, percent(m.Share))
 	switch {
-	case s.Brief.Schedule.IsDecision(): // the figure is that of a size without growth
+	case s.Brief.Schedule.IsDecision(): // the figure is for a size without growth
 		words = fmt.Sprintf("The %s have %s of the work, and may miss the target even without growth.", m.Jobs, percent(m.Share))
 	case m.Seconds != nil:
 		const format = "The %s have %s of the work, and still miss the target with a %s of %s."

@@ -204,7 +204,7 @@ func (sum *Summary) says(sentence string) bool {
 	return slices.ContainsFunc(sum.Points, func(p Point) bool { return strings.Contains(p.Text, sentence) })
 }
 
-// joined makes one text of those of some sentences that are not "".
+// joined makes one text of some sentences, and leaves out any that are "".
 func joined(sentences ...string) string { return strings.Join(SentencesOf(sentences...), " ") }
 
 // title makes a sentence of a clause, after the conditions of the decision.

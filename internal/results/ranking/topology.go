@@ -72,7 +72,7 @@ func (w *headlineWriter) onTopology(opening string, pairs []topologyPair) {
 		w.say(gap)
 	}
 
-	// 2. The recommended row is that of the whole contest, at today's ratio or else at the first.
+	// 2. The whole contest has chosen the recommended row, at today's ratio or else at the first.
 	c, setup := w.contest, pairs[0].with.setup()
 	if row := w.advisedRow(); row != NoRow {
 		own := c.points[0]

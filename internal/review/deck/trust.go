@@ -92,7 +92,7 @@ func (r Result) tests() *Slide {
 	return s
 }
 
-// risks divides those of the answer between their slide and the appendix, and keeps their order. The appendix has the lesser risks that
+// risks divides the answer's risks between their slide and the appendix, and keeps their order. The appendix has the lesser risks that
 // nothing would settle or that find no room, and a single risk that has no slide.
 func (r Result) risks() (shown, others []answer.Risk) {
 	all, holds := r.Answer.Summary().Risks, r.Answer.Holds()
